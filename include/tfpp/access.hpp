@@ -63,13 +63,13 @@ BlockView block_at_address(const Document& document, std::string_view address);
 
 std::vector<BlockReference> all_references_of(const Document& document);
 
-std::vector<BlockReference> references_to_address(const Document& document,
-                                                  std::string_view address);
-
 BlockView find_by_labels(const Document& document, std::string_view block_type,
                          std::string_view type, std::string_view name);
 
+/// Visits every argument, list element and object member in every block, including nested blocks.
 void visit_values(const Document& document, FunctionRef<void(const ValuePosition&)> visitor);
+/// Visits every expression, including those in object keys, raw strings and meta-arguments such as
+/// `depends_on`. Skips text that does not parse.
 void visit_expressions(const Document& document, FunctionRef<void(ExpressionPosition&)> visitor);
 
 }  // namespace detail
@@ -162,20 +162,6 @@ BlockView Document::find(std::string_view address) const {
   return detail::find_by_address(*this, address);
 }
 
-/// Returns the managed resource with exactly this `type` and `name`, or an absent view.
-///
-///     doc.find_resource("aws_instance", "web");  // same as doc.find("aws_instance.web")
-template <detail::Included>
-BlockView Document::find_resource(std::string_view type, std::string_view name) const {
-  return detail::find_by_labels(*this, "resource", type, name);
-}
-
-/// Returns the data source with exactly this `type` and `name`, or an absent view.
-template <detail::Included>
-BlockView Document::find_data_source(std::string_view type, std::string_view name) const {
-  return detail::find_by_labels(*this, "data", type, name);
-}
-
 /// Returns the block at `address`, which must exist.
 ///
 ///     const BlockView culprit = doc.at(diagnostic.address);
@@ -192,28 +178,6 @@ std::vector<std::string> Document::comments() const {
   return detail::DocumentAccess::header(*this).view().comments();
 }
 
-/// Calls `visitor(const ValuePosition&)` for every argument, list element and object member in
-/// every block, including nested blocks.
-///
-///     doc.for_each_value([](const ValuePosition& at) {
-///       std::cout << at.block.address() << " " << at.path;  // aws_instance.web tags.Name
-///     });
-template <class Visitor, detail::Included>
-void Document::for_each_value(Visitor&& visitor) const {
-  detail::visit_values(*this, [&](const ValuePosition& position) { visitor(position); });
-}
-
-/// Calls `visitor(const ExpressionPosition&)` for every expression, including those in object keys,
-/// raw strings and meta-arguments such as `depends_on`. Skips text that does not parse.
-///
-///     doc.for_each_expression([&](const ExpressionPosition& at) {
-///       all.push_back(at.expression);
-///     });
-template <class Visitor, detail::Included>
-void Document::for_each_expression(Visitor&& visitor) const {
-  detail::visit_expressions(*this, [&](ExpressionPosition& found) { visitor(std::move(found)); });
-}
-
 /// Returns every reference from a block to an object in the module.
 ///
 ///     for (const BlockReference& edge : doc.references())
@@ -221,14 +185,6 @@ void Document::for_each_expression(Visitor&& visitor) const {
 template <detail::Included>
 std::vector<BlockReference> Document::references() const {
   return detail::all_references_of(*this);
-}
-
-/// Returns the references to `address`, which need not be declared in this document.
-///
-///     if (doc.references_to("var.env").empty()) doc.erase("var.env");
-template <detail::Included>
-std::vector<BlockReference> Document::references_to(std::string_view address) const {
-  return detail::references_to_address(*this, address);
 }
 
 }  // namespace tfpp

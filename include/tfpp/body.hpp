@@ -95,7 +95,7 @@ class OwnedLabels {
  public:
   template <class R>
   explicit OwnedLabels(const R& labels) : texts_(labels) {
-    for (const ValueRef label : texts_.node().elements_or_self()) {
+    for (const ValueRef label : node_of(texts_).elements_or_self()) {
       if (!label.is_text()) throw Error("a label must be a string");
       views_.push_back(label.text());
     }

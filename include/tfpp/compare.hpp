@@ -40,8 +40,9 @@ auto with_conformed(const Document& a, const Document& b, const CompareOptions& 
                     const Compare& compare) {
   if (options.schemas.get() == nullptr) return compare(a, b, options.comments);
   const auto conformed = [&](const Document& original) {
-    return options.schemas.with(
-        original, [&](const Document& result) { return with_misspelled_blocks(original, result); });
+    return Access::with(options.schemas, original, [&](const Document& result) {
+      return with_misspelled_blocks(original, result);
+    });
   };
   return compare(conformed(a), conformed(b), options.comments);
 }
@@ -111,7 +112,7 @@ struct Equality {
   static bool of_views(const T& a, const T& b) {
     if (!a || !b) return !a && !b;
     return a.type() == b.type() && a.labels() == b.labels() &&
-           equal_items(a.store(), b.store(), CompareOptions().comments);
+           equal_items(Access::store(a), Access::store(b), CompareOptions().comments);
   }
 };
 

@@ -75,7 +75,7 @@ struct Diagnostic {
   std::string snippet{};
   /// The byte offset of `snippet` in the source text.
   std::size_t snippet_offset = 0;
-  /// Internal: see `detail::Cause`.
+  /// @private See `detail::Cause`.
   tfpp::detail::Cause cause{};
   /// The name that this is about, such as that of a missing variable. Only some rules set it.
   /// Unlike the wording, it is stable across releases, because files of known findings store it.

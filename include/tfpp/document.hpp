@@ -49,9 +49,6 @@ struct Source {
   Opaque origins{};
   /// The `LoadRecord`, if the document may still be as it was loaded.
   Opaque record{};
-  /// The local values that an edit has erased or moved by itself, each followed by a space. The
-  /// program may still ask for the same; see data_source_locals.hpp.
-  std::string released_locals{};
   /// Returns a copy of the document in which `schemas` have corrected the program's edits; see
   /// `NativeSpelling`. Null without schemas.
   Document (*correct_edits)(const Document&) = nullptr;
@@ -161,7 +158,7 @@ class Document : public detail::Printable, private detail::Watched {
   [[nodiscard]] FileKind kind() const noexcept { return kind_; }
 
   /// Returns the number of top-level blocks.
-  [[nodiscard]] std::size_t size() const noexcept { return tree().entries().size(); }
+  [[nodiscard]] std::size_t size() const noexcept { return checked().tree_.entries().size(); }
   /// Returns true if there are no top-level blocks. The document may still have comments.
   [[nodiscard]] bool empty() const noexcept { return size() == 0; }
 
@@ -202,21 +199,11 @@ class Document : public detail::Printable, private detail::Watched {
   template <detail::Included = detail::AccessHeader>
   [[nodiscard]] BlockView find(std::string_view address) const;
   template <detail::Included = detail::AccessHeader>
-  [[nodiscard]] BlockView find_resource(std::string_view type, std::string_view name) const;
-  template <detail::Included = detail::AccessHeader>
-  [[nodiscard]] BlockView find_data_source(std::string_view type, std::string_view name) const;
-  template <detail::Included = detail::AccessHeader>
   [[nodiscard]] BlockView at(std::string_view address) const;
   template <detail::Included = detail::AccessHeader>
   [[nodiscard]] std::vector<std::string> comments() const;
-  template <class Visitor, detail::Included = detail::AccessHeader>
-  void for_each_value(Visitor&& visitor) const;
-  template <class Visitor, detail::Included = detail::AccessHeader>
-  void for_each_expression(Visitor&& visitor) const;
   template <detail::Included = detail::AccessHeader>
   [[nodiscard]] std::vector<BlockReference> references() const;
-  template <detail::Included = detail::AccessHeader>
-  [[nodiscard]] std::vector<BlockReference> references_to(std::string_view address) const;
   /// @}
 
   /// @name Editing
@@ -247,13 +234,6 @@ class Document : public detail::Printable, private detail::Watched {
   friend bool operator==(const A& a, const B& b) {
     return detail::RequiredEquality<A>::type::of_documents(a, b);
   }
-
-  /// Internal. Returns the blocks and the comments between them.
-  [[nodiscard]] const detail::Tape& tape() const { return checked().tape_; }
-  /// Internal. Returns the index of the blocks.
-  [[nodiscard]] const detail::BlockTree& tree() const { return checked().tree_; }
-  /// Internal. Returns the file-level comments and values.
-  [[nodiscard]] const detail::Tape& header() const { return header_.tape(); }
 
  protected:
   /// Creates an empty file of the given kind.
@@ -303,19 +283,13 @@ class Document : public detail::Printable, private detail::Watched {
 
 namespace detail {
 
-/// Returns the top-level block of an entry in `document.tree()`.
-inline BlockRef block_of(const Document& document, const BlockTree::Entry& entry) noexcept {
-  return document.tape().cursor<BlockRef>(entry.block);
-}
-inline BlockRef block_of(const Document& document, std::uint32_t entry) noexcept {
-  return block_of(document, document.tree().entry(entry));
-}
-
 /// Gives the loader and the editor access to the private members of a `Document`.
 struct DocumentAccess {
   static Document make(FileKind kind) { return Document(kind); }
   /// Returns the tape with the blocks and the comments between them.
   static Tape& tape(Document& document) { return document.checked().tape_; }
+  static const Tape& tape(const Document& document) { return document.checked().tape_; }
+  static const BlockTree& tree(const Document& document) { return document.checked().tree_; }
   static BlockTree& tree(Document& document) { return document.checked().tree_; }
   static Declarations& declarations(Document& document) { return document.checked().declarations_; }
   /// Returns the file-level comments and values.
@@ -353,6 +327,23 @@ struct DocumentAccess {
     document.fail_collision(collision, later);
   }
 };
+
+/// Returns the blocks and the comments between them.
+inline const Tape& tape_of(const Document& document) { return DocumentAccess::tape(document); }
+/// Returns the index of the blocks.
+inline const BlockTree& tree_of(const Document& document) { return DocumentAccess::tree(document); }
+/// Returns the file-level comments and values.
+inline const Tape& header_of(const Document& document) {
+  return DocumentAccess::header(document).tape();
+}
+
+/// Returns the top-level block of an entry in `tree_of(document)`.
+inline BlockRef block_of(const Document& document, const BlockTree::Entry& entry) noexcept {
+  return tape_of(document).cursor<BlockRef>(entry.block);
+}
+inline BlockRef block_of(const Document& document, std::uint32_t entry) noexcept {
+  return block_of(document, tree_of(document).entry(entry));
+}
 
 }  // namespace detail
 }  // namespace tfpp

@@ -127,7 +127,7 @@ std::size_t Document::for_each(std::string_view pattern, F&& edit) {
   return detail::TypedEdit<B, F>{edit}.for_each(*this, pattern);
 }
 
-/// Removes the block at `address`, but not the references to it (see `references_to`). Takes time
+/// Removes the block at `address`, but not the references to it (see `references`). Takes time
 /// linear in the size of the document, so prefer `erase_if` for many blocks.
 ///
 ///     doc.erase("output.ip");

@@ -33,6 +33,13 @@ Evaluated evaluate(const SyntaxTree& tree, std::string_view source, EvaluationSc
 /// Evaluates with the default budget.
 Evaluated evaluate(const SyntaxTree& tree, std::string_view source, EvaluationScope& scope);
 
+namespace detail {
+
+Evaluated evaluate(const SyntaxTree& tree, std::string_view source, EvaluationHooks& scope,
+                   EvaluationBudget& budget);
+Evaluated evaluate(const SyntaxTree& tree, std::string_view source, EvaluationHooks& scope);
+
+}  // namespace detail
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

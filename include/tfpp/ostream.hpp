@@ -87,7 +87,7 @@ concept StandardStream = requires(Stream& stream) {
 
 template <std::same_as<BlockView> T>
 std::string view_text(const T& view) {
-  return view ? body_text(view.store()) : "no block";
+  return view ? body_text(Access::store(view)) : "no block";
 }
 
 }  // namespace detail

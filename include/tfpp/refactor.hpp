@@ -47,5 +47,4 @@ namespace tfpp {
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/project/predicates/refactor.ipp>
-#include <tfpp/plan.hpp>  // Header-only programs can rely on its names.
 #endif

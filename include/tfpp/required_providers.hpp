@@ -3,6 +3,7 @@
 
 #include <tfpp/blocks/terraform.hpp>
 #include <tfpp/edit.hpp>
+#include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/document/model/holder.hpp>
 #include <tfpp/implied_providers.hpp>
 
@@ -32,18 +33,20 @@ class DocumentsRef {
   template <detail::Holder H>
   DocumentsRef(H& holder) noexcept
       : target_(&holder), edit_([](void* target, detail::ModuleEdit edit) {
-          static_cast<H*>(target)->edit_modules(edit);
+          detail::Access::edit_modules(*static_cast<H*>(target), edit);
         }) {}
   // NOLINTEND(google-explicit-constructor)
 
-  /// Internal. Returns the document, or null if it refers to a holder.
+ private:
+  friend struct detail::Access;
+
+  /// Returns the document, or null if it refers to a holder.
   [[nodiscard]] Document* document() const noexcept {
     return edit_ == nullptr ? static_cast<Document*>(target_) : nullptr;
   }
-  /// Internal. Calls `edit` with the modules of the holder.
+  /// Calls `edit` with the modules of the holder.
   void edit(detail::ModuleEdit edit) const { edit_(target_, edit); }
 
- private:
   void* target_;
   void (*edit_)(void*, detail::ModuleEdit) = nullptr;
 };

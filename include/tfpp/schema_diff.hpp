@@ -24,7 +24,7 @@ struct SchemaDiffOptions {
 /// The changes between two sets of schemas, grouped by provider and kind and sorted by name.
 ///
 ///     const SchemaDifference changes = diff(aws_5, aws_6);
-///     if (changes.has_breaking_changes()) std::cerr << changes;
+///     if (!changes.empty()) std::cerr << changes;
 class SchemaDifference {
  public:
   explicit SchemaDifference(std::vector<SchemaChange> changes) : changes_(std::move(changes)) {}
@@ -41,9 +41,6 @@ class SchemaDifference {
       TFPP_LIFETIMEBOUND {
     return changes_[index];
   }
-
-  /// Returns whether any change can make a valid configuration invalid.
-  [[nodiscard]] bool has_breaking_changes() const noexcept;
 
   /// Returns one line for each change, or `no changes`.
   [[nodiscard]] std::string text() const;

@@ -24,16 +24,13 @@ namespace tfpp {
 /// The source map of a file has the file's name, followed by this suffix.
 inline constexpr std::string_view source_map_suffix = ".map";
 
+namespace detail {
+
 /// Adds the C++ line and the block's address to each of the `diagnostics` whose file has a source
 /// map. A map that is unreadable, or whose file has changed, is ignored.
-///
-///     std::cerr << with_source_lines(directory.validate().diagnostics, directory.path());
-///
 /// @param directory the directory that Terraform ran in
 [[nodiscard]] Diagnostics with_source_lines(const Diagnostics& diagnostics,
                                             const PathText& directory);
-
-namespace detail {
 
 /// Returns the source map of `document`, which was saved as `text` under the name `path`.
 std::string source_map_text(const Document& document, const std::string& path, std::string text);

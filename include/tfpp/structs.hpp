@@ -78,7 +78,7 @@ void emit_value(ValueSink& sink, const E& value) {
 template <class T>
 requires(detail::needs_struct_reader<T>()) T
     read_value(const ValueReader& value, std::type_identity<T> /*type*/) {
-  detail::StructReader reader(value.place());
+  detail::StructReader reader(detail::place_of(value));
   return detail::read_as<T>(reader, value);
 }
 

@@ -198,19 +198,8 @@ struct NamedAttribute {
   /// `object_from` read a copy, so they also work after that string is gone.
   std::string_view name;
   Attribute attribute;
-  /// Internal. Holds that copy.
+  /// @private Holds that copy.
   detail::KeptText kept_name{name};
-
-  /// Internal. Lets `auto [name, attribute]` bind the first two members.
-  template <std::size_t Index, class Self>
-  requires std::same_as<std::remove_cvref_t<Self>, NamedAttribute>
-  friend auto& get(Self&& self) noexcept {
-    if constexpr (Index == 0) {
-      return self.name;
-    } else {
-      return self.attribute;
-    }
-  }
 };
 
 /// Marks an attribute as optional. It is null if omitted. Compiles only as an attribute type.
@@ -252,14 +241,6 @@ namespace fn {
 
 }  // namespace fn
 }  // namespace tfpp
-
-/// @cond
-template <>
-struct std::tuple_size<tfpp::types::NamedAttribute> : std::integral_constant<std::size_t, 2> {};
-template <std::size_t Index>
-struct std::tuple_element<Index, tfpp::types::NamedAttribute>
-    : std::conditional<Index == 0, std::string_view, tfpp::types::Attribute> {};
-/// @endcond
 
 /// Lets a `Type` be the key of an unordered container.
 ///

@@ -5,6 +5,7 @@
 #include <tfpp/api/expr/operators.hpp>
 #include <tfpp/api/expr/value_view.hpp>
 #include <tfpp/fwd.hpp>
+#include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/alive.hpp>
 #include <tfpp/impl/base/opaque.hpp>
 #include <tfpp/impl/document/tape/tape.hpp>
@@ -89,13 +90,15 @@ class StoredValue : public Printable {
   friend void emit_value(ValueSink& sink, const StoredValue& value) {
     emit_commented(sink, &value);
   }
-  /// Internal. Emits the value whose cursor has this `id`.
-  static void emit_stored(ValueSink& sink, const void* id);
-
-  /// Internal. Returns the tape node. A moved-from value reads as null and cannot be written.
-  [[nodiscard]] ValueRef node() const;
 
  protected:
+  friend struct Access;
+
+  /// Returns the tape node. A moved-from value reads as null and cannot be written.
+  [[nodiscard]] ValueRef node() const;
+  /// Emits the value whose cursor has this `id`.
+  static void emit_stored(ValueSink& sink, const void* id);
+
   StoredValue() = default;
 
   /// Stores `value`, and throws unless it is of the `expected` kind.
@@ -118,6 +121,8 @@ class StoredValue : public Printable {
   friend const Opaque& comments_of(const StoredValue& value) noexcept { return value.comments_; }
   friend void mark_discarding(StoredValue& value) noexcept;
 };
+
+inline ValueRef node_of(const StoredValue& value) { return Access::node(value); }
 
 }  // namespace detail
 
@@ -345,11 +350,13 @@ class List : public detail::StoredList {
       : StoredList(ElementsOf<R>{range}) {}
 };
 
-/// Internal. A braced list of values deduces the plain list.
+/// @cond
+// A braced list of values deduces the plain list.
 List(std::initializer_list<ValueView>)->List<0>;
-/// Internal. A list in braces becomes an element instead of being copied.
+// A list in braces becomes an element instead of being copied.
 template <int Nesting>
 explicit List(List<Nesting>) -> List<Nesting + 1>;
+/// @endcond
 
 }  // namespace tfpp
 

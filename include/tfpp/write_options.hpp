@@ -4,6 +4,7 @@
 #include <tfpp/api/grammar/types.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/fwd.hpp>
+#include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/included.hpp>
 
 #include <cstdint>
@@ -150,19 +151,19 @@ class SchemasOption {
   /// Returns the schemas, or null.
   [[nodiscard]] constexpr const Schemas* get() const noexcept { return schemas_; }
 
-  /// Internal. Calls `use` with the document, after conforming it to the schemas if there are any.
+ private:
+  friend struct detail::Access;
+  friend struct detail::NativeSpelling;
+
+  /// Calls `use` with the document, after conforming it to the schemas if there are any.
   template <class D, class Use>
   auto with(const D& document, const Use& use) const {
     return schemas_ == nullptr ? use(document) : use(conform_(document, *schemas_));
   }
-
-  /// Internal. Gives a loaded document the schemas, and returns whether they describe a block.
+  /// Gives a loaded document the schemas, and returns whether they describe a block.
   bool attach_to(Document& document) const {
     return schemas_ != nullptr && attach_(document, *schemas_);
   }
-
- private:
-  friend struct detail::NativeSpelling;
 
   const Schemas* schemas_ = nullptr;
   Document (*conform_)(const Document&, const Schemas&) = nullptr;
@@ -180,10 +181,12 @@ class SourceMapOption {
   template <detail::Included Header = detail::SourceMapHeader>
   constexpr SourceMapOption(bool is_on) noexcept : save_(is_on ? &Header::save : nullptr) {}
 
-  /// Internal. Writes the source map of a saved file, if this option is on.
+ private:
+  friend struct detail::Access;
+
+  /// Writes the source map of a saved file, if this option is on.
   void save(const Document& document, const std::string& path) const;
 
- private:
   void (*save_)(const Document&, const std::string&) = nullptr;
 };
 

@@ -19,7 +19,7 @@ XML is the folder of Doxygen's XML output. `./dev docs` creates it and runs this
 
 Only what the reference shows is checked. That excludes `detail` (but see scripts/site/doxygen_filter.pl), the
 generated classes in built_in/, private members, @cond sections, and members whose comment starts
-with "Internal". These functions need no comment: protected members, overrides, destructors, default, copy
+with @private. These functions need no comment: protected members, overrides, destructors, default, copy
 and move constructors, copy and move assignments, deleted and defaulted functions, comparisons, `begin`,
 `end`, and an iterator's operators.
 """

@@ -8,8 +8,6 @@ local $/;
 $_ = <>;
 # The header comment describes the file, not the namespace that follows it.
 s{\A((?:(?!namespace ).*\n)*?)\n((?:///.*\n)+)(?=\n|namespace )}{$1/// \@file\n$2};
-# A comment that starts with "Internal" hides a member that only the library should use.
-s{^( *///) (?=Internal\b)}{$1 \@private }mg;
 # In prose, "Terraform" is the program. The % keeps Doxygen from linking it to the class.
 s{^( *///<? (?! {4}).*)}{$1 =~ s/(?:`[^`]*`|"[^"]*")(*SKIP)(*FAIL)|(?<=[ (])(?=Terraform\b(?!::))/%/gr}mge;
 # Users call the members that public classes inherit from these bases, so they leave `detail`.

@@ -71,7 +71,8 @@ void add_module(Library& library, const tfpp::detail::ModuleInterface& module,
 /// Terraform cannot print the schemas of its backends, so scripts/generate/backends.json describes
 /// them as state stores.
 void add_built_in(Library& library, const tfpp::Schemas& backends) {
-  NameSet headers = add_entries(library, offered_by(tfpp::built_in_schema(), library.root()));
+  NameSet headers =
+      add_entries(library, offered_by(tfpp::detail::built_in_schema(), library.root()));
   for (const tfpp::SchemaItem item :
        backends.providers().at(0).all(tfpp::SchemaKind::state_store)) {
     const std::string type(item.name());

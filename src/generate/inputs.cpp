@@ -99,10 +99,9 @@ fs::path installed_module(const Options& options, const fs::path& scratch) {
   tfpp::Module call = tfpp::Module("wanted").source(options.module);
   if (!options.version.empty()) call.version(options.version);
   tfpp::Document().add(call).save((scratch / "main.tf.json").string());
-  const tfpp::CommandOutput output =
-      tfpp::TerraformProgram(options.program)
-          .run_with_scratch({"get", "-no-color"}, scratch, tfpp::detail::for_scratch_directory({}),
-                            {scratch});
+  const tfpp::CommandOutput output = tfpp::detail::Access::run_with_scratch(
+      tfpp::TerraformProgram(options.program), std::vector<std::string>{"get", "-no-color"},
+      scratch, tfpp::detail::for_scratch_directory({}), std::vector{scratch});
   if (output.status == 0) {
     int error = 0;
     const boost::json::value manifest = boost::json::parse(
@@ -132,7 +131,8 @@ std::string default_program() {
 tfpp::Schemas installed_providers(const std::string& program,
                                   const std::vector<WantedProvider>& providers) {
   const tfpp::TemporaryDirectory scratch;
-  auto directory = tfpp::WorkingDirectory::in_scratch(tfpp::TerraformProgram(program), scratch);
+  auto directory = tfpp::detail::Access::make<tfpp::WorkingDirectory>(
+      tfpp::TerraformProgram(program), scratch, "");
   tfpp::Terraform settings;
   std::string sources;
   for (const WantedProvider& each : providers) {

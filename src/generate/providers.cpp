@@ -89,7 +89,8 @@ BlockClass class_of(const ProviderSchema& provider, const Entry& entry) {
   BlockClass out{row.block, entry.name, std::string(entry.item.name()), entry.item};
   if (row.has_attributes) out.outputs = entry.item;
   // The types of google-beta imply the provider google, and a query never implies a provider.
-  if (grammar::implied_local_name(out.type) != provider.name() || entry.kind == SchemaKind::list)
+  if (tfpp::detail::implied_local_name(out.type) != provider.name() ||
+      entry.kind == SchemaKind::list)
     out.preamble.push_back(joined(
         {"this->provider(tfpp::ProviderReference(", string_literal(provider.name()), "));"}));
   return out;

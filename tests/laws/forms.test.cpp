@@ -169,7 +169,7 @@ std::vector<Question> questions_about(const Place& place) {
     const bool is_decided = is_string || value.kind() == ValueKind::number;
     all.push_back({path, value, is_decided ? std::optional(true) : std::nullopt});
     all.push_back({path, "other", is_string ? std::optional(false) : std::nullopt});
-    for (const ObjectMember& member : ValueReader(value.node(), {}).members()) {
+    for (const ObjectMember& member : ValueReader(detail::node_of(value), {}).members()) {
       const bool is_literal = member.value.is_string() && place.body().name == "resource";
       all.push_back({path + "[\"" + std::string(member.name) + "\"]", member.value.to_value(),
                      is_literal ? std::optional(true) : std::nullopt});

@@ -207,7 +207,7 @@ inline constexpr Operation table[] = {
      print(directory, directory.path(), directory.files().size());
      s.replace(*directory);
      switch (s.random.between(0, 3)) {
-       case 0: return print(with_source_lines(check(directory, s.check_options()), s.file("")));
+       case 0: return print(tfpp::detail::with_source_lines(check(directory, s.check_options()), s.file("")));
        case 1: return print(to_cpp(directory, {.schemas = s.maybe_schemas()}));
        case 2: return print(plan_offline(directory, s.offline_options()));
        default: return test_blocks(s, directory);
@@ -235,14 +235,12 @@ inline constexpr Operation table[] = {
      const Document& doc = s.document;
      print(doc.data_sources().size(), doc.ephemerals().size(), doc.variables().size(),
            doc.outputs().size(), doc.modules().size(), doc.providers().size(), doc.local("tags"),
-           doc.comments().size(), doc.find_resource("aws_vpc", "other"),
-           doc.find_data_source("aws_vpc", "given"), doc.at(s.address()));
+           doc.comments().size(), doc.at(s.address()));
    }},
   {"references", [](S& s) {
      for (const BlockReference& reference : s.document.references()) print(reference);
-     s.document.for_each_expression([](const ExpressionPosition& at) { print(to_native(at.expression)); });
-     print(s.document.references_to(s.address()).size(),
-           references(s.document, s.address(), s.address()));
+     detail::visit_expressions(s.document, [](const tfpp::detail::ExpressionPosition& at) { print(to_native(at.expression)); });
+     print(references(s.document, s.address(), s.address()));
    }},
   {"diff", [](S& s) { print(diff(s.earlier, s.document, s.compare_options())); }},
   {"diff of schemas", [](S& s) {

@@ -71,8 +71,9 @@ BOOST_AUTO_TEST_CASE(views_outlive_temporary_owners) {
   const ValueReader region = VariableValues{{"region", "eu"}}.get("region");
   const ValueReader member = JsonValue(Literal{{"a", "json"}})["a"];
   std::vector<ValueReader> visited;
-  buckets(1, "value").for_each_value([&](const ValuePosition& at) { visited.push_back(at.value); });
-  buckets(1, "block").for_each_expression([&](const ExpressionPosition& at) {
+  detail::visit_values(buckets(1, "value"),
+                       [&](const tfpp::detail::ValuePosition& at) { visited.push_back(at.value); });
+  detail::visit_expressions(buckets(1, "block"), [&](const tfpp::detail::ExpressionPosition& at) {
     visited.push_back(at.position.block.get("name"));
   });
   BOOST_TEST(buckets(1, "test").at("bucket.b0").get("name").as_string() == "test");

@@ -81,7 +81,7 @@ std::string origin_of(const char* folder, const char* file, std::string_view par
   reported.range.start.offset = tfpp_test::read_file(stored(folder) / file).find(part);
   Diagnostics diagnostics;
   diagnostics.add(reported);
-  const Diagnostic found = with_source_lines(diagnostics, stored(folder))[0];
+  const Diagnostic found = tfpp::detail::with_source_lines(diagnostics, stored(folder))[0];
   if (!found.built_at) return "unknown";
   return found.address + ' ' + found.built_at->file + ':' +
          std::to_string(found.built_at->start.line);

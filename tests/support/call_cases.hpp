@@ -23,7 +23,7 @@ namespace tfpp_test {
 ///   of a known type.
 /// - `var.secret` is unknown and sensitive, and `var.brief` is an ephemeral string.
 /// - Any other has an unknown type.
-class CallScope final : public tfpp::EvaluationScope {
+class CallScope final : public tfpp::detail::EvaluationHooks {
  public:
   explicit CallScope(std::optional<tfpp::grammar::Target> target = {}) : wanted_target(target) {
     using Type = tfpp::EvaluatedType;
@@ -34,8 +34,9 @@ class CallScope final : public tfpp::EvaluationScope {
     set("var.tags", Value::unknown(Type::map(Type::string())));
     set("var.pair", Value::unknown(Type::tuple({Type::number(), Type::string()})));
     set("var.thing", Value::unknown(Type::object({{"a", Type::number(), false}})));
-    set("var.secret", Value().with_marks(tfpp::EvaluatedMarks::sensitive));
-    set("var.brief", Value::string("x").with_marks(tfpp::EvaluatedMarks::ephemeral));
+    set("var.secret", tfpp::detail::with_marks(Value(), tfpp::detail::EvaluatedMarks::sensitive));
+    set("var.brief",
+        tfpp::detail::with_marks(Value::string("x"), tfpp::detail::EvaluatedMarks::ephemeral));
     built_in_.add("decode_tfvars", "any", {{"src", "string"}}, false);
     built_in_.add("encode_expr", "string", {{"value", "any", true}}, false);
     built_in_.add("encode_tfvars", "string", {{"value", "any", true}}, false);
@@ -97,7 +98,8 @@ inline std::string result_with(std::string_view expression, std::string_view tex
   return scope.lacking.empty() ? without_error_place(result) : "needs library";
 }
 
-inline void test_cases(tfpp::EvaluationScope& scope, std::initializer_list<CallCase> cases) {
+inline void test_cases(tfpp::detail::EvaluationHooks& scope,
+                       std::initializer_list<CallCase> cases) {
   for (const CallCase& each : cases) {
     const std::string result = yields(each.given, scope);
     BOOST_TEST((result == each.expected || without_error_place(result) == each.expected),

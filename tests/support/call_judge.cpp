@@ -139,7 +139,8 @@ std::size_t unknown_parts(std::string_view shown) {
 
 Agreement compare_values(const tfpp::EvaluatedValue& ours, const Answer& theirs) {
   const bool is_same_type = without_layout(console_text(ours.type())) == theirs.type;
-  const bool is_sensitive = has_mark(ours.marks(), tfpp::EvaluatedMarks::sensitive);
+  const bool is_sensitive =
+      has_mark(tfpp::detail::marks_of(ours), tfpp::detail::EvaluatedMarks::sensitive);
   const bool is_same_mark =
       unknown_parts(theirs.is_sensitive) != 0 || is_sensitive == (theirs.is_sensitive == "true");
   const std::optional<std::string> shown = console_text(ours);
@@ -178,7 +179,9 @@ std::string described(const tfpp::Evaluated& ours) {
   const tfpp::EvaluatedValue& value = ours.value;
   return console_text(value.type()) + " " + console_text(value).value_or("") + " " +
          (value.is_wholly_known() ? json_text(value) : "") +
-         (has_mark(value.marks(), tfpp::EvaluatedMarks::sensitive) ? " sensitive" : "");
+         (has_mark(tfpp::detail::marks_of(value), tfpp::detail::EvaluatedMarks::sensitive)
+              ? " sensitive"
+              : "");
 }
 
 std::string described(const Answer& theirs) {

@@ -74,8 +74,10 @@ std::string console_text(const tfpp::EvaluatedType& type) {
 std::optional<std::string> console_text(const tfpp::EvaluatedValue& value) {
   using namespace console_text_parts;
   if (!value.is_known()) return "(known after apply)";
-  if (has_mark(value.marks(), tfpp::EvaluatedMarks::sensitive)) return "(sensitive value)";
-  if (has_mark(value.marks(), tfpp::EvaluatedMarks::ephemeral)) return "(ephemeral value)";
+  if (has_mark(tfpp::detail::marks_of(value), tfpp::detail::EvaluatedMarks::sensitive))
+    return "(sensitive value)";
+  if (has_mark(tfpp::detail::marks_of(value), tfpp::detail::EvaluatedMarks::ephemeral))
+    return "(ephemeral value)";
   if (value.is_null()) return null_text(value.type());
   if (value.kind() == string) return in_quotes(value.as_string());
   if (value.type().is_primitive()) return json_text(value);

@@ -58,15 +58,17 @@ namespace tfpp_test {
     ++end;
   BlockTree tree;
   std::size_t entry = 0;
-  for (const tfpp::detail::ItemRef item : document.tape().items()) {
+  for (const tfpp::detail::ItemRef item : tfpp::detail::tape_of(document).items()) {
     if (item.as_comment()) {
-      tree.add_comment(document.tape(), item.as_comment());
+      tree.add_comment(tfpp::detail::tape_of(document), item.as_comment());
       continue;
     }
-    std::size_t origin = document.tree().entry(static_cast<std::uint32_t>(entry++)).origin;
+    std::size_t origin =
+        tfpp::detail::tree_of(document).entry(static_cast<std::uint32_t>(entry++)).origin;
     if (origin >= same)
       origin = origin < now.size() - end ? BlockTree::none : origin + old.size() - now.size();
-    tree.add(document.tape(), item.as_block(), false, static_cast<std::uint32_t>(origin));
+    tree.add(tfpp::detail::tape_of(document), item.as_block(), false,
+             static_cast<std::uint32_t>(origin));
   }
   DocumentAccess::tree(document) = tree;
   DocumentAccess::source(document) = DocumentAccess::source(*original);

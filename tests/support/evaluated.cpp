@@ -5,16 +5,16 @@
 
 namespace tfpp_test {
 
-tfpp::Evaluated evaluated(std::string_view text, tfpp::EvaluationScope& scope) {
+tfpp::Evaluated evaluated(std::string_view text, tfpp::detail::EvaluationHooks& scope) {
   const tfpp::ParsedSyntax parsed = tfpp::parse_template(text);
   return tfpp::evaluate(parsed.tree(), text, scope);
 }
 tfpp::Evaluated evaluated(std::string_view text) {
-  tfpp::EvaluationScope nothing;
+  tfpp::detail::EvaluationHooks nothing;
   return evaluated(text, nothing);
 }
 
-std::string yields(std::string_view native, tfpp::EvaluationScope& scope) {
+std::string yields(std::string_view native, tfpp::detail::EvaluationHooks& scope) {
   const tfpp::ParsedSyntax parsed = tfpp::parse_expression(native);
   const tfpp::Evaluated result = tfpp::evaluate(parsed.tree(), native, scope);
   if (result.ok()) return native_text(result.value).value_or("?");
@@ -27,17 +27,17 @@ std::string yields(std::string_view native, tfpp::EvaluationScope& scope) {
   return out;
 }
 std::string yields(std::string_view native) {
-  tfpp::EvaluationScope nothing;
+  tfpp::detail::EvaluationHooks nothing;
   return yields(native, nothing);
 }
 
-std::string detail_of(std::string_view native, tfpp::EvaluationScope& scope) {
+std::string detail_of(std::string_view native, tfpp::detail::EvaluationHooks& scope) {
   const tfpp::ParsedSyntax parsed = tfpp::parse_expression(native);
   const tfpp::Evaluated result = tfpp::evaluate(parsed.tree(), native, scope);
   return result.ok() ? "" : result.problems.front().detail;
 }
 std::string detail_of(std::string_view native) {
-  tfpp::EvaluationScope nothing;
+  tfpp::detail::EvaluationHooks nothing;
   return detail_of(native, nothing);
 }
 

@@ -24,7 +24,7 @@ inline std::ostream& operator<<(std::ostream& out, const EvaluationProblem& prob
 namespace tfpp_test {
 
 /// A scope that maps two-part references, such as `local.a`, to values.
-class NamedValues final : public tfpp::EvaluationScope {
+class NamedValues final : public tfpp::detail::EvaluationHooks {
  public:
   void set(std::string_view name, tfpp::EvaluatedValue value) {
     values_.emplace_back(name, std::move(value));
@@ -49,14 +49,14 @@ class NamedValues final : public tfpp::EvaluationScope {
 };
 
 /// Evaluates the text of a template.
-tfpp::Evaluated evaluated(std::string_view text, tfpp::EvaluationScope& scope);
+tfpp::Evaluated evaluated(std::string_view text, tfpp::detail::EvaluationHooks& scope);
 tfpp::Evaluated evaluated(std::string_view text);
 /// Evaluates a native expression. Returns its `native_text`, or each error with the offending
 /// source: `Invalid index [9]`.
-std::string yields(std::string_view native, tfpp::EvaluationScope& scope);
+std::string yields(std::string_view native, tfpp::detail::EvaluationHooks& scope);
 std::string yields(std::string_view native);
 /// Returns the detail of the first error.
-std::string detail_of(std::string_view native, tfpp::EvaluationScope& scope);
+std::string detail_of(std::string_view native, tfpp::detail::EvaluationHooks& scope);
 std::string detail_of(std::string_view native);
 /// Prints a value in native syntax, preserving its exact type. Returns nothing if the language
 /// cannot express it. An unknown value prints as `unknown(TYPE)`.

@@ -386,7 +386,7 @@ Value RandomValues::provider_references() {
 
 Value RandomValues::instances(int depth) {
   tfpp::Value any = value(depth);
-  const bool is_raw = any.node().is_verbatim();
+  const bool is_raw = tfpp::detail::node_of(any).is_verbatim();
   if (any.kind() != tfpp::ValueKind::list || is_raw) return any;
   return tfpp::List{text(), number(), true};
 }

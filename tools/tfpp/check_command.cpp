@@ -69,7 +69,7 @@ std::string other_provider_version(const std::string& root, const tfpp::Schemas&
            tfpp::load_directory(root, {.target = target}), {.target = target, .schemas = &schemas}))
     if (diagnostic.violates(tfpp::rules::schema_version))
       return diagnostic.range.file + " requires another version of a provider";
-  const std::string lock = path_below(root, tfpp::grammar::dependency_lock_file);
+  const std::string lock = path_below(root, tfpp::detail::dependency_lock_file);
   if (!files::is_regular_file(filesystem_path(lock))) return {};
   const auto major = [](std::string_view version) { return version.substr(0, version.find('.')); };
   for (const tfpp::ProviderSchema& provider : schemas.providers()) {

@@ -63,9 +63,9 @@ bool is_native(const tfpp::Document& file) {
 /// Returns the comments at the top of a file, and those between its blocks.
 std::vector<std::string> comments_outside_blocks(const tfpp::Document& file) {
   std::vector<std::string> comments = file.comments();
-  file.tree().for_each(
+  tfpp::detail::tree_of(file).for_each(
       [&](std::size_t at) {
-        const auto comment = file.tape().cursor<tfpp::detail::CommentRef>(at);
+        const auto comment = tfpp::detail::tape_of(file).cursor<tfpp::detail::CommentRef>(at);
         if (!comment.value()) comments.emplace_back(comment.text());
       },
       [](std::uint32_t /*entry*/) {});

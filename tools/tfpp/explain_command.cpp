@@ -57,7 +57,7 @@ Exit explain(const std::string& directory) {
   if (output.find_first_not_of(" \t\r\n") == std::string_view::npos)
     throw CommandError("standard input is empty; run: terraform validate -json | tfpp explain");
   const Reported reported = reported_in(output);
-  const tfpp::Diagnostics found = tfpp::with_source_lines(
+  const tfpp::Diagnostics found = tfpp::detail::with_source_lines(
       tfpp::detail::without_secret_excerpts(reported.diagnostics, directory), directory);
   print(std::cout, found);
   if (reported.broken_line != 0) {

@@ -22,7 +22,7 @@ namespace tfpp_command {
 /// skipped.
 inline std::set<std::string> lock_files_of(const std::string& roots) {
   namespace fs = std::filesystem;
-  const std::string name(tfpp::grammar::dependency_lock_file);
+  const std::string name(tfpp::detail::dependency_lock_file);
   std::set<std::string> files;
   if (roots.empty() && fs::is_regular_file(name)) files.insert(name);
   if (!fs::is_directory(filesystem_path(roots))) return files;

@@ -83,7 +83,7 @@ class CallGraph {
     }
     for (const tfpp::BlockView& call : loaded->blocks("module")) {
       if (const tfpp::ValueReader value = call.get("source");
-          value && tfpp::detail::may_refer_to_anything(value.node()))
+          value && tfpp::detail::may_refer_to_anything(tfpp::detail::node_of(value)))
         nodes_[index].has_computed_source = true;
       const std::string source = call.get("source").try_as<std::string>().value_or("");
       if (!tfpp::detail::is_local_source(source)) continue;

@@ -39,10 +39,10 @@ class LinePlaces {
 
   static Places of(const tfpp::Document& document) {
     LinePlaces lines;
-    lines.add_items(document.header().items(), "");
+    lines.add_items(tfpp::detail::header_of(document).items(), "");
     for (const tfpp::BlockView& block : document.blocks()) {
       lines.address_ = block.address();
-      lines.add_items(block.items(), lines.address_);
+      lines.add_items(tfpp::detail::Access::items(block), lines.address_);
     }
     return std::move(lines.places_);
   }
@@ -148,7 +148,8 @@ std::vector<std::string> moved_comments(const tfpp::Document& before, const tfpp
 tfpp::Document with_comments_on_blocks(tfpp::Document document) {
   using namespace tfpp::detail;
   Tape header;
-  for (const ItemRef item : document.header().items()) append_detached(header, item);
+  for (const ItemRef item : tfpp::detail::header_of(document).items())
+    append_detached(header, item);
   DocumentAccess::header(document).replace_items(header.items());
   DocumentEditor(document).rebuild([](BlockRef block, std::uint32_t /*entry*/, Tape& out) {
     append_detached(out, block);

@@ -53,7 +53,8 @@ class PathSearch {
     for (const tfpp::LoadedFile& file : module_.files()) {
       file_ = &file;
       places_.reset();
-      file.document.for_each_value([&](const tfpp::ValuePosition& at) { search(at); });
+      tfpp::detail::visit_values(file.document,
+                                 [&](const tfpp::detail::ValuePosition& at) { search(at); });
     }
     return std::move(found_);
   }
@@ -65,10 +66,10 @@ class PathSearch {
   static constexpr char module_mark = '\1';
   static constexpr char root_mark = '\2';
 
-  void search(const tfpp::ValuePosition& at) {
+  void search(const tfpp::detail::ValuePosition& at) {
     if (at.is_key) return;
-    part_ = {at.value.node()};
-    const std::string_view name = at.value.place().name;
+    part_ = {tfpp::detail::node_of(at.value)};
+    const std::string_view name = tfpp::detail::place_of(at.value).name;
     is_command_ = name == "command";
     const bool is_source =
         name == "source" && (at.nested.empty() ? at.block : at.nested.back()).type() == "module";

@@ -160,7 +160,8 @@ Exit show_schema(const SchemaShowArguments& arguments) {
   tfpp::Schemas schemas = arguments.schemas.empty() ? kept_schemas(".").value_or(tfpp::Schemas())
                                                     : read_schemas(arguments.schemas);
   const bool has_schemas = !schemas.providers().empty();
-  const std::map<std::string, SchemaItem> all = by_address(schemas.add(tfpp::built_in_schema()));
+  const std::map<std::string, SchemaItem> all =
+      by_address(schemas.add(tfpp::detail::built_in_schema()));
   if (const SchemaItem item = find_schema(all, arguments.address)) {
     print_line(std::cout, arguments.address + ": " + describe(item));
     for (const std::string_view text :

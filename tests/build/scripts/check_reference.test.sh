@@ -36,7 +36,7 @@ class Box {
   }
   void put(int key);
   bool operator==(const Box& other) const;
-  /// Internal.
+  /// @private
   void link(int from, int to);
 
  private:

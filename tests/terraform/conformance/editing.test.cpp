@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 // Runs Terraform on edited documents. Renaming an object must not change any value.
+#include "support/references.hpp"
 #include "support/terraform.hpp"
 #include <tfpp/edit.hpp>
 #include <tfpp/load.hpp>
@@ -69,8 +70,8 @@ BOOST_AUTO_TEST_CASE(renaming_preserves_all_values) {
   const Outputs after = outputs_of(renamed);
   BOOST_TEST(before.size() == 1U);
   BOOST_TEST(boost::json::serialize(before.at("all")) == boost::json::serialize(after.at("all")));
-  BOOST_TEST(renamed.references_to("var.env").empty());
-  BOOST_TEST(renamed.references_to("terraform_data.a").size() == 1U);  // moved
+  BOOST_TEST(tfpp_test::references_to(renamed, "var.env") == 0U);
+  BOOST_TEST(tfpp_test::references_to(renamed, "terraform_data.a") == 1U);  // moved
 }
 
 BOOST_AUTO_TEST_CASE(edited_documents_are_valid) {

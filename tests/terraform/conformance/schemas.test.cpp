@@ -272,7 +272,7 @@ int count_unsettled(const tfpp::BlockView& block, int& total) {
       continue;
     if (tfpp::grammar::find_argument(block.row(), name) != nullptr) continue;
     ++total;
-    count += value.place().is_data ? 0 : 1;
+    count += tfpp::detail::place_of(value).is_data ? 0 : 1;
   }
   for (const tfpp::BlockView& nested : block.blocks()) {
     total += &nested.row() == &tfpp::grammar::provider_nested_block ? 1 : 0;

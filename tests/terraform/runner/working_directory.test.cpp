@@ -91,7 +91,7 @@ BOOST_AUTO_TEST_CASE(the_compiled_in_schema_matches_the_one_that_terraform_print
   const Schemas printed = directory->schemas(directory.run());
   BOOST_TEST(!!printed.resource("terraform_data"));
   // An older Terraform has a subset.
-  for (const SchemaChange& change : diff(printed, Schemas().add(built_in_schema())))
+  for (const SchemaChange& change : diff(printed, Schemas().add(tfpp::detail::built_in_schema())))
     BOOST_TEST((change.aspect == SchemaChange::Aspect::added), change.text());
   BOOST_TEST(diff(printed, *load_packed(directory->path() / ".tfpp-schemas")).empty());
 }
@@ -169,9 +169,6 @@ BOOST_AUTO_TEST_CASE(runs_the_full_resource_lifecycle, *needs_terraform()) {
   BOOST_TEST(change.after["input"].as_string() == "${x} \"q\" é-web");
   BOOST_TEST(plan.outputs.size() == 2U);
   BOOST_TEST((std::find(types.begin(), types.end(), "planned_change") != types.end()));
-  const Plan again = directory->show_plan("kept", directory.run());
-  BOOST_TEST(again.has_changes);
-  BOOST_TEST(again.changes.size() == 1U);
 
   const ApplyResult apply = directory->apply({.plan_file = "kept", .run = directory.run()});
   BOOST_TEST(apply.ok, apply.diagnostics.text());
@@ -365,8 +362,7 @@ BOOST_AUTO_TEST_CASE(numbers_keep_all_digits, *needs_terraform()) {
   };
   const std::string input = "{\"v\":{\"input\":" + big + ",\"triggers_replace\":null}}";
   BOOST_TEST(text(plan.find("terraform_data.a")->after) == input);
-  BOOST_TEST(text(directory->show_plan("p", directory.run()).outputs.at(0).after) ==
-             "{\"v\":" + big + "}");
+  BOOST_TEST(text(plan.outputs.at(0).after) == "{\"v\":" + big + "}");
   BOOST_TEST(directory->apply({.plan_file = "p", .run = directory.run()}).ok);
   const OutputValues outputs = directory->output(directory.run());
   BOOST_TEST(outputs.at("big").value.as_number_text() == big);

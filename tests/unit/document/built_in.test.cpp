@@ -41,9 +41,9 @@ BOOST_AUTO_TEST_CASE(a_remote_state_fits_its_target_and_has_no_literal_credentia
 BOOST_AUTO_TEST_CASE(every_sensitive_backend_setting_counts_as_a_credential) {
   const Schemas described = *load_schemas(TFPP_TESTS "/../scripts/generate/backends.json");
   for (const SchemaItem item : described.providers().at(0).all(SchemaKind::state_store)) {
-    BOOST_TEST(grammar::find_backend(item.name()) != nullptr);
+    BOOST_TEST(detail::find_backend(item.name()) != nullptr);
     for (const SchemaItem setting : item.type().attributes())
-      BOOST_TEST(grammar::is_credential(item.name(), setting.name(), "x") == setting.is_sensitive(),
+      BOOST_TEST(detail::is_credential(item.name(), setting.name(), "x") == setting.is_sensitive(),
                  item.name() << ' ' << setting.name());
   }
 }
@@ -54,7 +54,7 @@ BOOST_AUTO_TEST_CASE(the_grammar_has_the_settings_of_the_typed_backends) {
     std::set<std::string_view> typed;
     for (const SchemaItem setting : item.items()) typed.insert(setting.name());
     std::set<std::string_view> known;
-    for (std::string_view rest = grammar::settings_of_backend(path); !rest.empty();)
+    for (std::string_view rest = detail::settings_of_backend(path); !rest.empty();)
       known.insert(grammar::take_word(rest));
     BOOST_TEST(known == typed, boost::test_tools::per_element());
   };

@@ -29,7 +29,7 @@ struct Saved {
     one.range.start.offset = tfpp_test::read_file(folder.path() / name).find(part);
     Diagnostics found;
     found.add(one);
-    return with_source_lines(found, folder.path())[0];
+    return tfpp::detail::with_source_lines(found, folder.path())[0];
   }
 };
 

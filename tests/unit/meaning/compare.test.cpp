@@ -38,7 +38,7 @@ void add_comment(Document& document, const Value& value) {
   using namespace detail;
   Tape& tape = DocumentAccess::tape(document);
   const std::size_t at = tape.size();
-  TapeBuilder(tape).comment(value.node());
+  TapeBuilder(tape).comment(detail::node_of(value));
   DocumentAccess::tree(document).add_comment(tape, tape.cursor<CommentRef>(at));
 }
 

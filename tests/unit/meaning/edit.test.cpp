@@ -44,7 +44,8 @@ boost::test_tools::assertion_result same_document(const Document& a, const Docum
   const std::vector<BlockView> y = b.blocks();
   if (x.size() != y.size()) return differ(std::to_string(x.size()), std::to_string(y.size()));
   for (std::size_t i = 0; i < x.size(); ++i) {
-    if (!(x[i].store() == y[i].store())) return differ(x[i].address(), y[i].address());
+    if (!(detail::Access::store(x[i]) == detail::Access::store(y[i])))
+      return differ(x[i].address(), y[i].address());
     if (a.find(x[i].address()).address() != b.find(y[i].address()).address())
       return differ(x[i].address(), y[i].address());
   }
@@ -98,7 +99,7 @@ Document loaded_with_origins() {
 
 std::vector<std::uint32_t> origins(const Document& document) {
   std::vector<std::uint32_t> out;
-  for (const auto& entry : document.tree().entries()) out.push_back(entry.origin);
+  for (const auto& entry : detail::tree_of(document).entries()) out.push_back(entry.origin);
   return out;
 }
 
@@ -468,7 +469,7 @@ BOOST_AUTO_TEST_CASE(random_edits_match_a_document_built_from_scratch, *tfpp_tes
       if (what == 2) {
         model.erase(i);
         doc.erase_if([&](const BlockView& block) {
-          return type == "locals" ? block.node() == doc.find(address).node()
+          return type == "locals" ? detail::node_of(block) == detail::node_of(doc.find(address))
                                   : block.address() == address;
         });
       } else {
@@ -501,8 +502,8 @@ BOOST_AUTO_TEST_CASE(editing_all_blocks_reclaims_the_replaced_ones) {
   BOOST_TEST(doc.local("m" + std::to_string(count - 1)).as_int() == count - 1);
   // Replaced blocks must not accumulate on the tape.
   std::size_t live = 0;
-  for (const BlockView& block : doc.blocks()) live += block.node().byte_size();
-  BOOST_TEST(doc.tape().size() <= 2 * live + 4096);
+  for (const BlockView& block : doc.blocks()) live += detail::node_of(block).byte_size();
+  BOOST_TEST(detail::tape_of(doc).size() <= 2 * live + 4096);
 }
 
 BOOST_AUTO_TEST_SUITE(keys)

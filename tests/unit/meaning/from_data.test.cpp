@@ -47,18 +47,18 @@ void expect_meta(B block, const Strings& names) {
 template <class X>
 void expect_like_braces(const X& body) {
   const Body braces{{"name", "x"}};
-  BOOST_TEST(written(Terraform().backend("b", body).provider_meta_from("p", body)) ==
+  BOOST_TEST(written(Terraform().backend("b", body).provider_meta("p", body)) ==
              R"({"terraform":{"backend":{"b":{"name":"x"}},"provider_meta":{"p":{"name":"x"}}}})");
-  BOOST_TEST(written(Terraform().cloud(Cloud().workspaces_from(body))) ==
+  BOOST_TEST(written(Terraform().cloud(Cloud().workspaces(body))) ==
              R"({"terraform":{"cloud":{"workspaces":{"name":"x"}}}})");
   BOOST_TEST(written(Action("t", "a").config(body)) == written(Action("t", "a").config(braces)));
   BOOST_TEST(ListResource("t", "a").config(body).blocks().at(0).get("name").as_string() == "x");
   BOOST_TEST(written(web().escape(body).block_in_list("rule", body)) ==
              written(web().escape(braces).block_in_list("rule", braces)));
   BOOST_TEST(Dynamic("d").content(body).blocks().at(0).get("name").as_string() == "x");
-  BOOST_TEST(in_tests(Run("r").variables(body).backend_from("b", body)) ==
+  BOOST_TEST(in_tests(Run("r").variables(body).backend("b", body)) ==
              in_tests(Run("r").variables({{"name", "x"}}).backend("b", {{"name", "x"}})));
-  BOOST_TEST(written(built_in::Data("d").block_from("b", body).input(1)) ==
+  BOOST_TEST(written(built_in::Data("d").block("b", body).input(1)) ==
              written(built_in::Data("d").block("b", braces).input(1)));
   BOOST_TEST(written(web().block("b", Strings{"l"}, body)) ==
              written(web().block("b", {"l"}, braces)));
@@ -181,9 +181,8 @@ BOOST_AUTO_TEST_CASE(builds_types_from_vectors) {
 BOOST_AUTO_TEST_CASE(an_attribute_outlives_the_string_of_its_name) {
   std::vector<types::NamedAttribute> attributes;
   for (const int i : {1, 2, 3}) attributes.push_back({"zone_" + std::to_string(i), types::string});
-  auto& [name, type] = attributes.back();
-  name = "last";
-  type = types::number;
+  attributes.back().name = "last";
+  attributes.back().attribute = types::number;
   BOOST_TEST(types::object_from(attributes).text() ==
              "object({ zone_1 = string, zone_2 = string, last = number })");
 }

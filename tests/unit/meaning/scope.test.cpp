@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
+#include "support/references.hpp"
 #include "support/written.hpp"
 #include <tfpp/check.hpp>
 #include <tfpp/scope.hpp>
@@ -121,7 +122,7 @@ BOOST_AUTO_TEST_CASE(a_forward_reference_survives_the_erasure_of_another_block) 
   db.add(Output("o").value(var("a")));
   doc.erase("var.gone");
   db.add(Variable("a"));
-  BOOST_TEST(doc.references_to("var.db_a").size() == 1U);
+  BOOST_TEST(tfpp_test::references_to(doc, "var.db_a") == 1U);
 }
 
 BOOST_AUTO_TEST_CASE(an_add_that_throws_changes_nothing) {

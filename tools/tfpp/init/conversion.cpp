@@ -251,7 +251,7 @@ void Conversion::add_copies_and_manifest() {
     const bool is_by_hand =
         converted_.folders.contains(holder) && converted_.folders.at(holder).converted.empty();
     // Terraform rewrites a lock file, so no save may own it.
-    if (is_module_file(path) || is_by_hand || path.ends_with(tfpp::grammar::dependency_lock_file) ||
+    if (is_module_file(path) || is_by_hand || path.ends_with(tfpp::detail::dependency_lock_file) ||
         converted_.needs.written.contains(path))
       continue;
     contents_.copies["files/" + path] = tree.file(path);

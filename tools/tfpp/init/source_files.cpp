@@ -106,7 +106,8 @@ class SourceWriter {
     tfpp::detail::Tape respelled;
     tfpp::detail::ListBlocks lists(respelled);
     for (const tfpp::BlockView& block : document.blocks())
-      lists.append(block.node(), tfpp::detail::attributes_of(block.node()));
+      lists.append(tfpp::detail::node_of(block),
+                   tfpp::detail::attributes_of(tfpp::detail::node_of(block)));
     if (lists.has_changed()) out_.has_attribute_lists = true;
   }
 

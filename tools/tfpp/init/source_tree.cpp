@@ -109,7 +109,7 @@ class TreeReader {
   Omission state_folder(const std::string& path, const fs::path& real) {
     std::error_code error;
     for (const fs::directory_entry& workspace : fs::directory_iterator(real, error)) {
-      const fs::path state = workspace.path() / tfpp::grammar::default_state_file;
+      const fs::path state = workspace.path() / tfpp::detail::default_state_file;
       if (!git_.ignores(state, tree_.top) && git_.tracks(state)) tree_.tracked.insert(path);
     }
     return Omission::state;

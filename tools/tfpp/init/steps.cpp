@@ -195,7 +195,7 @@ class CopySteps {
   std::string bring(std::string_view command, const std::string& path) {
     const std::string target = converted_.in_output(path);
     if (path.find(".tfstate") == std::string::npos &&
-        !path.ends_with(tfpp::grammar::dependency_lock_file))
+        !path.ends_with(tfpp::detail::dependency_lock_file))
       out_.ignored += rule_for(target) + (command == "mv" ? "*\n" : "\n");
     const std::string folder = folder_of(path);
     const bool exists = folder == "." || tree_.has_files_in(folder);

@@ -34,7 +34,8 @@ Folder loaded_folder(const ConvertedTree& converted, const std::string& path) {
   const TreeFolder& folder = converted.folders.at(path);
   for (const tfpp::LoadedDirectory& module : folder.versions)
     for (tfpp::LoadedFile& file : files_of(converted, path, module))
-      if (folder.converted.contains(file.path) && !out.content().documents.contains(file.path))
+      if (folder.converted.contains(file.path) &&
+          !tfpp::detail::Access::content(out).documents.contains(file.path))
         out.file(file.path, std::move(file.document));
   return out;
 }

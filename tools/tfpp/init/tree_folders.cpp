@@ -318,7 +318,7 @@ std::set<std::string> lock_files_in(const SourceTree& tree, const TreeFolders& f
   for (const auto& [path, folder] : folders)
     for (const std::string& root :
          folder.converted.empty() ? std::set<std::string>() : folder.roots)
-      out.insert(tree.shown(path_in(root, tfpp::grammar::dependency_lock_file)));
+      out.insert(tree.shown(path_in(root, tfpp::detail::dependency_lock_file)));
   std::erase_if(out,
                 [](const std::string& file) { return !is_regular_file(filesystem_path(file)); });
   return out;

@@ -34,7 +34,7 @@ class NeedTracer {
       if (folder.roots.empty()) trace(path, path);
     for (const auto& [path, reason] : tree_.left_out) {
       if (tfpp::detail::FileName(path).suffixes != nullptr ||
-          path.ends_with(tfpp::grammar::dependency_lock_file))
+          path.ends_with(tfpp::detail::dependency_lock_file))
         miss(path, reason, tree_.shown(path), tfpp::detail::folder_of(path));
     }
     if (!tree_.is_in_place) require_inside();

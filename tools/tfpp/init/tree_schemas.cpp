@@ -28,7 +28,7 @@ std::map<std::string, std::set<std::string>> required_providers(const TreeFolder
     const auto name_source = [&](std::string_view name, const tfpp::ValueReader& entry) {
       std::string source =
           tfpp::detail::in_lowercase(entry["source"] ? text_in(entry["source"]) : name);
-      if (source == tfpp::grammar::built_in_provider || source.ends_with("builtin/terraform"))
+      if (source == tfpp::detail::built_in_provider || source.ends_with("builtin/terraform"))
         return;
       if (source.find('/') == std::string::npos) source.insert(0, "hashicorp/");
       if (source.starts_with("registry.terraform.io/")) source.erase(0, source.find('/') + 1);

@@ -24,7 +24,7 @@ class CheckProblems;
 ///     if (report.module().outputs().empty()) report.warning(doc, "No outputs");
 class RuleReport {
  public:
-  /// Internal. Adds the findings of `rule` to `problems`.
+  /// @private Adds the findings of `rule` to `problems`.
   RuleReport(const Document& module, const Rule& rule, detail::CheckProblems& problems)
       : module_(module), rule_(rule), problems_(problems) {}
 
@@ -35,7 +35,7 @@ class RuleReport {
   ///
   ///     report.error(block.get("acl"), "Public bucket", "Set acl to \"private\".");
   ///
-  /// @param where a `BlockView`, `ValueReader` or `ValuePosition`, or the whole `Document`
+  /// @param where a `BlockView` or a `ValueReader`, or the whole `Document`
   /// @param summary one line
   /// @param detail sentences that say what is wrong and how to fix it
   template <class Where>
@@ -51,10 +51,12 @@ class RuleReport {
  private:
   /// A finding about the whole document has no location.
   static detail::NodeRef node_of(const Document&) noexcept { return {}; }
-  static detail::NodeRef node_of(const BlockView& block) noexcept { return block.node(); }
-  static detail::NodeRef node_of(const ValueReader& value) noexcept { return value.node(); }
-  static detail::NodeRef node_of(const ValuePosition& position) noexcept {
-    return position.value.node();
+  static detail::NodeRef node_of(const BlockView& block) noexcept { return detail::node_of(block); }
+  static detail::NodeRef node_of(const ValueReader& value) noexcept {
+    return detail::node_of(value);
+  }
+  static detail::NodeRef node_of(const detail::ValuePosition& position) noexcept {
+    return detail::node_of(position.value);
   }
 
   void add(Severity severity, detail::NodeRef node, std::string_view summary,

@@ -62,7 +62,7 @@ struct Finding {
   /// Complete sentences that say what is wrong and how to fix it.
   std::string detail;
   Severity severity = Severity::error;
-  /// Internal: see `detail::Cause`.
+  /// @private See `detail::Cause`.
   tfpp::detail::Cause cause{};
   /// Becomes `Diagnostic::subject`. It must not be a secret.
   std::string subject{};

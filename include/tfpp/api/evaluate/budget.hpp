@@ -24,18 +24,18 @@ class EvaluationBudget {
   /// Returns true if no steps are left.
   [[nodiscard]] bool is_exhausted() const noexcept { return steps_ == 0; }
 
-  /// Internal: returns the steps that are left.
-  [[nodiscard]] std::size_t left() const noexcept { return steps_; }
+ private:
+  friend struct detail::Access;
 
-  /// Internal: exhausts the budget because the thread's stack is nearly full.
+  /// Returns the steps that are left.
+  [[nodiscard]] std::size_t left() const noexcept { return steps_; }
+  /// Exhausts the budget because the thread's stack is nearly full.
   void stop_for_stack() noexcept {
     steps_ = 0;
     lacks_stack_ = true;
   }
-  /// Internal.
   [[nodiscard]] bool has_stopped_for_stack() const noexcept { return lacks_stack_; }
 
- private:
   std::size_t steps_;
   bool lacks_stack_ = false;
 };
@@ -59,5 +59,6 @@ constexpr std::size_t of_text(std::string_view text) noexcept {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/meaning/evaluate/budget.ipp>
 #endif

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/meaning/evaluate/small_number.hpp>
 
 #include <compare>
@@ -19,17 +20,9 @@ struct WideNumber;
 /// A number as Terraform holds it: a binary floating-point number with a precision of its own.
 ///
 ///     EvaluatedNumber::parse("1.5e3")->text()                  // "1500"
-///     divide(EvaluatedNumber(1), EvaluatedNumber(4))->text()   // "0.25"
-///     divide(EvaluatedNumber(1), EvaluatedNumber(3))->text()   // "0.33333333333333333334"
 ///
 /// A parsed number has 512 bits, and one made from a C++ integer has 64, as the result of `length`
-/// does. A result is rounded to the larger precision of its operands. Negative zero and the
-/// infinities are numbers too.
-///
-/// An operation returns nothing if Terraform fails, or if the magnitude is outside of 2^-4096 to
-/// 2^4096. Unless the program links `tfpp::functions`, it also returns nothing if the result needs
-/// more than 18 digits, an exponent beyond 60, or rounding. The same holds in a constant
-/// expression, which also gives no infinity and no negative zero.
+/// does. Negative zero and the infinities are numbers too.
 /// @see https://developer.hashicorp.com/terraform/language/expressions/types
 class EvaluatedNumber {
  public:
@@ -96,40 +89,8 @@ class EvaluatedNumber {
     return a.is_small() && b.is_small() ? a.compact().compared_to(b.compact()) : order(a, b);
   }
 
-  /// Returns the number with the opposite sign.
-  [[nodiscard]] constexpr std::optional<EvaluatedNumber> negated() const noexcept {
-    if (is_zero() && std::is_constant_evaluated()) return std::nullopt;
-    return opposite();
-  }
-
-  /// Returns `a + b`.
-  friend constexpr std::optional<EvaluatedNumber> add(const EvaluatedNumber& a,
-                                                      const EvaluatedNumber& b) noexcept {
-    return a.combined('+', b);
-  }
-  /// Returns `a - b`.
-  friend constexpr std::optional<EvaluatedNumber> subtract(const EvaluatedNumber& a,
-                                                           const EvaluatedNumber& b) noexcept {
-    return a.combined('+', b.opposite());
-  }
-  /// Returns `a * b`. The precision grows as far as the product needs, up to 512 bits.
-  friend constexpr std::optional<EvaluatedNumber> multiply(const EvaluatedNumber& a,
-                                                           const EvaluatedNumber& b) noexcept {
-    return a.combined('*', b);
-  }
-  /// Returns `a / b`, which is infinite if only `b` is 0.
-  friend constexpr std::optional<EvaluatedNumber> divide(const EvaluatedNumber& a,
-                                                         const EvaluatedNumber& b) noexcept {
-    return a.combined('/', b);
-  }
-  /// Returns `a % b` with the sign and precision of `a`. If `b` is 0, returns `a`.
-  friend constexpr std::optional<EvaluatedNumber> remainder(const EvaluatedNumber& a,
-                                                            const EvaluatedNumber& b) noexcept {
-    if (b.is_zero()) return a;
-    return a.combined('%', b);
-  }
-
  private:
+  friend struct detail::Access;
   friend class detail::Numbers;
   using Small = detail::SmallNumber;
 

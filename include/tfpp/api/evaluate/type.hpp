@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/api/grammar/type_kind.hpp>
+#include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/empty.hpp>
 
 #include <cstddef>
@@ -38,8 +39,6 @@ class EvaluatedType {
   static EvaluatedType number() noexcept { return EvaluatedType(EvaluatedKind::number); }
   /// Returns the type `string`.
   static EvaluatedType string() noexcept { return EvaluatedType(EvaluatedKind::string); }
-  /// Internal. Returns `any`, `bool`, `number` or `string`.
-  static EvaluatedType without_parts(EvaluatedKind kind) noexcept { return EvaluatedType(kind); }
   /// Returns the type `list(element)`.
   static EvaluatedType list(EvaluatedType element) {
     return collection(EvaluatedKind::list, std::move(element));
@@ -103,6 +102,7 @@ class EvaluatedType {
   friend bool operator==(const EvaluatedType& a, const EvaluatedType& b) noexcept;
 
  private:
+  friend struct detail::Access;
   struct Inner;
   enum class Naming : std::uint8_t { type, constraint };
   explicit EvaluatedType(EvaluatedKind kind) noexcept : kind_(kind) {}
@@ -124,7 +124,7 @@ struct EvaluatedType::Attribute {
   friend bool operator==(const Attribute&, const Attribute&) = default;
 };
 
-/// Internal. The parts of a collection, tuple or object type, which copies share.
+/// The parts of a collection, tuple or object type, which copies share.
 struct EvaluatedType::Inner {
   /// A collection has exactly one entry.
   std::vector<EvaluatedType> elements{};

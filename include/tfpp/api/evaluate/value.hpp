@@ -3,7 +3,9 @@
 
 #include <tfpp/api/evaluate/number.hpp>
 #include <tfpp/api/evaluate/type.hpp>
+#include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/compiler.hpp>
+#include <tfpp/impl/meaning/evaluate/marks.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -20,28 +22,6 @@ namespace tfpp {
 namespace detail {
 struct OpenParts;
 }  // namespace detail
-
-/// A bit set of the marks that Terraform propagates from a value to results derived from it.
-enum class EvaluatedMarks : std::uint8_t { none = 0, sensitive = 1, ephemeral = 2 };
-
-/// Returns the union of two sets of marks.
-///
-///     EvaluatedMarks::sensitive | EvaluatedMarks::ephemeral
-constexpr EvaluatedMarks operator|(EvaluatedMarks a, EvaluatedMarks b) noexcept {
-  return static_cast<EvaluatedMarks>(static_cast<unsigned>(a) | static_cast<unsigned>(b));
-}
-/// Returns whether `marks` includes `mark`.
-///
-///     has_mark(value.marks(), EvaluatedMarks::sensitive)
-constexpr bool has_mark(EvaluatedMarks marks, EvaluatedMarks mark) noexcept {
-  return (static_cast<unsigned>(marks) & static_cast<unsigned>(mark)) != 0;
-}
-/// Returns `marks` without `mark`.
-///
-///     without_mark(EvaluatedMarks::sensitive, EvaluatedMarks::sensitive)  // EvaluatedMarks::none
-constexpr EvaluatedMarks without_mark(EvaluatedMarks marks, EvaluatedMarks mark) noexcept {
-  return static_cast<EvaluatedMarks>(static_cast<unsigned>(marks) & ~static_cast<unsigned>(mark));
-}
 
 /// The value of an expression: known, null or unknown. It always has a type, which may be dynamic.
 ///
@@ -139,34 +119,6 @@ class EvaluatedValue {
   /// Returns a copy of an unknown number or collection that is within `range`. The copy is known if
   /// that leaves no choice. Other values do not change, and bounds above 65,534 are weakened.
   [[nodiscard]] EvaluatedValue within(Bounds range) const;
-  /// Internal. Returns false for a tuple or object that Terraform may have converted to a
-  /// collection.
-  [[nodiscard]] bool has_known_kind() const noexcept { return !has_open_kind_; }
-  /// Internal. Returns a copy for which `has_known_kind` is false.
-  [[nodiscard]] EvaluatedValue with_open_kind() const;
-
-  /// Internal. Returns the number by which a plan finds why this value is unknown, or 0.
-  [[nodiscard]] std::uint32_t origin() const noexcept { return origin_; }
-  /// Internal. Sets that number, unless the value is known.
-  void set_origin(std::uint32_t origin) noexcept { origin_ = is_known() ? 0 : origin; }
-
-  /// Internal. Returns what an unknown string is the JSON text of, or null.
-  [[nodiscard]] const EvaluatedValue* json_content() const noexcept TFPP_LIFETIMEBOUND;
-  /// Internal. Returns a copy of an unknown string with that content, unless it is very large.
-  [[nodiscard]] EvaluatedValue with_json_content(const EvaluatedValue& content) const;
-
-  /// Internal. Returns a tuple with the parts of an unknown string, or null. Known strings and
-  /// unknown values take turns, and the first and the last are known.
-  [[nodiscard]] const EvaluatedValue* text_parts() const noexcept TFPP_LIFETIMEBOUND;
-  /// Internal. Returns a copy of an unknown string with those parts, unless they are very large.
-  [[nodiscard]] EvaluatedValue with_text_parts(const EvaluatedValue& parts) const;
-  /// Internal. Returns the `json_content` or the `text_parts`, or null.
-  [[nodiscard]] const EvaluatedValue* known_content() const noexcept TFPP_LIFETIMEBOUND;
-  /// Internal. Returns true for an unknown attribute that its resource does not set, and for
-  /// unchanged copies of it.
-  [[nodiscard]] bool is_left_to_provider() const noexcept { return is_left_to_provider_; }
-  /// Internal. Marks such an attribute.
-  void leave_to_provider() noexcept { is_left_to_provider_ = !is_known(); }
 
   /// Returns the content of a bool.
   /// @pre `has_content()`, and the type is a boolean.
@@ -196,23 +148,13 @@ class EvaluatedValue {
   /// non-scalars whose order depends on a rare character or on the rounding of a long fraction.
   [[nodiscard]] bool has_known_order() const noexcept;
 
-  /// Returns the marks of the value itself. For those of its parts too, use `deep_marks`.
-  [[nodiscard]] EvaluatedMarks marks() const noexcept { return marks_; }
-  /// Returns the marks of the value and all its parts.
-  [[nodiscard]] EvaluatedMarks deep_marks() const noexcept;
-  /// Returns a copy that has `marks` in addition to its own.
-  [[nodiscard]] EvaluatedValue with_marks(EvaluatedMarks marks) const;
-  /// Returns a copy without its top-level marks.
-  [[nodiscard]] EvaluatedValue unmarked() const;
-  /// Returns a copy in which no part has marks.
-  [[nodiscard]] EvaluatedValue deeply_unmarked() const;
-
   /// Returns the size of the value as a tree.
   [[nodiscard]] std::size_t weight() const noexcept { return type_.weight() + own_weight(); }
   /// Returns the number of nesting levels, which `max_depth` limits.
   [[nodiscard]] std::size_t depth() const noexcept;
 
  private:
+  friend struct detail::Access;
   friend struct detail::OpenParts;
   enum class Content : std::uint8_t { text_parts, json, elements };
   enum class State : std::uint8_t { unknown, null, known };
@@ -222,6 +164,42 @@ class EvaluatedValue {
   using Data =
       std::variant<std::monostate, bool, EvaluatedNumber, std::shared_ptr<const std::string>,
                    std::shared_ptr<const Items>, std::shared_ptr<const PartialText>>;
+
+  /// Returns false for a tuple or object that Terraform may have converted to a
+  /// collection.
+  [[nodiscard]] bool has_known_kind() const noexcept { return !has_open_kind_; }
+  /// Returns a copy for which `has_known_kind` is false.
+  [[nodiscard]] EvaluatedValue with_open_kind() const;
+  /// Returns the number by which a plan finds why this value is unknown, or 0.
+  [[nodiscard]] std::uint32_t origin() const noexcept { return origin_; }
+  /// Sets that number, unless the value is known.
+  void set_origin(std::uint32_t origin) noexcept { origin_ = is_known() ? 0 : origin; }
+  /// Returns what an unknown string is the JSON text of, or null.
+  [[nodiscard]] const EvaluatedValue* json_content() const noexcept TFPP_LIFETIMEBOUND;
+  /// Returns a copy of an unknown string with that content, unless it is very large.
+  [[nodiscard]] EvaluatedValue with_json_content(const EvaluatedValue& content) const;
+  /// Returns a tuple with the parts of an unknown string, or null. Known strings and
+  /// unknown values take turns, and the first and the last are known.
+  [[nodiscard]] const EvaluatedValue* text_parts() const noexcept TFPP_LIFETIMEBOUND;
+  /// Returns a copy of an unknown string with those parts, unless they are very large.
+  [[nodiscard]] EvaluatedValue with_text_parts(const EvaluatedValue& parts) const;
+  /// Returns the `json_content` or the `text_parts`, or null.
+  [[nodiscard]] const EvaluatedValue* known_content() const noexcept TFPP_LIFETIMEBOUND;
+  /// Returns true for an unknown attribute that its resource does not set, and for
+  /// unchanged copies of it.
+  [[nodiscard]] bool is_left_to_provider() const noexcept { return is_left_to_provider_; }
+  /// Marks such an attribute.
+  void leave_to_provider() noexcept { is_left_to_provider_ = !is_known(); }
+  /// Returns the marks of the value itself. For those of its parts too, use `deep_marks`.
+  [[nodiscard]] detail::EvaluatedMarks marks() const noexcept { return marks_; }
+  /// Returns the marks of the value and all its parts.
+  [[nodiscard]] detail::EvaluatedMarks deep_marks() const noexcept;
+  /// Returns a copy that has `marks` in addition to its own.
+  [[nodiscard]] EvaluatedValue with_marks(detail::EvaluatedMarks marks) const;
+  /// Returns a copy without its top-level marks.
+  [[nodiscard]] EvaluatedValue unmarked() const;
+  /// Returns a copy in which no part has marks.
+  [[nodiscard]] EvaluatedValue deeply_unmarked() const;
 
   EvaluatedValue(EvaluatedType type, State state, Data data)
       : type_(std::move(type)), state_(state), data_(std::move(data)) {}
@@ -236,7 +214,7 @@ class EvaluatedValue {
 
   EvaluatedType type_{};
   State state_ = State::unknown;
-  EvaluatedMarks marks_ = EvaluatedMarks::none;
+  detail::EvaluatedMarks marks_ = detail::EvaluatedMarks::none;
   bool has_open_kind_ = false;
   bool is_left_to_provider_ = false;
   bool has_open_place_ = false;
@@ -254,20 +232,20 @@ struct EvaluatedValue::Member {
   EvaluatedValue value{};
 };
 
-/// Internal. The contents of a collection, tuple or object, which copies share.
+/// The contents of a collection, tuple or object, which copies share.
 struct EvaluatedValue::Items {
   std::vector<EvaluatedValue> values{};
   /// Used only by maps.
   std::vector<std::string> keys{};
   bool is_wholly_known = true;
-  EvaluatedMarks marks = EvaluatedMarks::none;
+  detail::EvaluatedMarks marks = detail::EvaluatedMarks::none;
   bool has_known_type = true;
   bool has_known_order = true;
   std::size_t weight = 1;
   std::size_t depth = 1;
 };
 
-/// Internal. What is known about an unknown string or list, beyond what Terraform knows.
+/// What is known about an unknown string or list, beyond what Terraform knows.
 struct EvaluatedValue::PartialText {
   std::string prefix{};
   EvaluatedValue content{};
@@ -281,6 +259,20 @@ struct EvaluatedValue::PartialText {
 std::optional<bool> equal(const EvaluatedValue& a, const EvaluatedValue& b);
 
 namespace detail {
+
+inline EvaluatedMarks marks_of(const EvaluatedValue& value) noexcept {
+  return Access::marks(value);
+}
+inline EvaluatedMarks deep_marks_of(const EvaluatedValue& value) noexcept {
+  return Access::deep_marks(value);
+}
+inline EvaluatedValue with_marks(const EvaluatedValue& value, EvaluatedMarks marks) {
+  return Access::with_marks(value, marks);
+}
+inline EvaluatedValue unmarked(const EvaluatedValue& value) { return Access::unmarked(value); }
+inline EvaluatedValue deeply_unmarked(const EvaluatedValue& value) {
+  return Access::deeply_unmarked(value);
+}
 
 /// What only guards see of unknown lists.
 struct OpenParts {
@@ -326,7 +318,9 @@ inline const std::string& EvaluatedValue::key(std::size_t index) const noexcept 
   return kind() == EvaluatedKind::map ? items().keys[index] : type_.attributes()[index].name;
 }
 
-inline EvaluatedMarks EvaluatedValue::deep_marks() const noexcept { return marks_ | items().marks; }
+inline detail::EvaluatedMarks EvaluatedValue::deep_marks() const noexcept {
+  return marks_ | items().marks;
+}
 
 inline bool EvaluatedValue::has_known_order() const noexcept { return items().has_known_order; }
 

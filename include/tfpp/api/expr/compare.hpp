@@ -74,21 +74,6 @@ std::string number_as_string(std::string_view number);
 /// @throws Error if the expression cannot be parsed; see `syntax`.
 [[nodiscard]] std::size_t hash(const Expr& e);
 
-/// A function object that wraps `hash` for unordered containers. Use it with `ExprEqual`.
-///
-///     std::unordered_set<Expr, ExprHash, ExprEqual>{var("a"), expr("var.a")}.size()   // 1
-struct ExprHash {
-  /// Returns `hash(e)`.
-  std::size_t operator()(const Expr& e) const { return hash(e); }
-};
-/// A function object that wraps `same` for unordered containers. Use it with `ExprHash`.
-///
-///     ExprEqual()(expr("1+2"), expr("1 + 2"))   // true
-struct ExprEqual {
-  /// Returns `same(a, b)`.
-  bool operator()(const Expr& a, const Expr& b) const { return same(a, b); }
-};
-
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

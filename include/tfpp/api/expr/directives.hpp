@@ -18,7 +18,7 @@ namespace detail {
 /// Wraps template source in an `Expr`, so that `Template` inserts it verbatim and keeps the
 /// preceding text from escaping it.
 inline Expr template_piece(std::string_view text) {
-  return Expr::from_template(text::ShortText(text));
+  return detail::from_template(text::ShortText(text));
 }
 
 }  // namespace detail

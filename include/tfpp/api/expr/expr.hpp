@@ -14,6 +14,7 @@
 #include <tfpp/api/expr/known_type.hpp>
 #include <tfpp/api/syntax/precedence.hpp>
 #include <tfpp/fwd.hpp>
+#include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/included.hpp>
 #include <tfpp/impl/base/text/short_text.hpp>
@@ -230,18 +231,6 @@ class ExpressionOperators : public Printable {
 /// @see https://developer.hashicorp.com/terraform/language/expressions
 class Expr : public detail::ExpressionOperators {
  public:
-  /// Adopts `text` as native syntax without checking it. `precedence` is that of its outermost
-  /// operator. Prefer `expr("...")`, which validates its input.
-  static Expr from_native(detail::text::ShortText&& text, Precedence precedence) {
-    return {std::move(text), precedence, false};
-  }
-
-  /// Adopts escaped template source, without its quotes and without checking it. Prefer `tmpl`,
-  /// `Template` or `template_expr`.
-  static Expr from_template(detail::text::ShortText&& text) {
-    return {std::move(text), Precedence::primary, true};
-  }
-
   /// Creates a compile-time constant, such as `each.key`.
   constexpr explicit Expr(detail::text::ShortText::Literal reference) noexcept
       : text_(reference), precedence_(Precedence::primary), is_template_(false) {}
@@ -325,6 +314,7 @@ class Expr : public detail::ExpressionOperators {
   /// @endcond
 
  private:
+  friend struct detail::Access;
   friend struct detail::ExprWriter;
 
   explicit Expr(Precedence precedence, bool is_template = false) noexcept
@@ -336,6 +326,21 @@ class Expr : public detail::ExpressionOperators {
   Precedence precedence_;
   bool is_template_;
 };
+
+namespace detail {
+
+/// Adopts `text` as native syntax without checking it. `precedence` is that of its outermost
+/// operator.
+inline Expr from_native(text::ShortText&& text, Precedence precedence) {
+  return Access::make<Expr>(std::move(text), precedence, false);
+}
+
+/// Adopts escaped template source, without its quotes and without checking it.
+inline Expr from_template(text::ShortText&& text) {
+  return Access::make<Expr>(std::move(text), Precedence::primary, true);
+}
+
+}  // namespace detail
 
 namespace detail {
 

@@ -55,11 +55,11 @@ class Template {  // Write ::Template for a type of your own.
   /// Returns the template built so far.
   [[nodiscard]] Expr expr() const& {
     alive_.check();
-    return Expr::from_template(detail::text::ShortText(text_));
+    return detail::from_template(detail::text::ShortText(text_));
   }
   [[nodiscard]] Expr expr() && {
     alive_.check();
-    return Expr::from_template(std::move(text_));
+    return detail::from_template(std::move(text_));
   }
 
  private:

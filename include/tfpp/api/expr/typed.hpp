@@ -69,7 +69,7 @@ constexpr bool have_common_type(KnownType a, KnownType b) noexcept {
   while (true) {
     const grammar::TypeKind first = known_kind(a);
     const grammar::TypeKind second = known_kind(b);
-    if (!grammar::kind_converts(first, second) && !grammar::kind_converts(second, first))
+    if (!detail::kind_converts(first, second) && !detail::kind_converts(second, first))
       return false;
     if (!grammar::is_collection(first) || !grammar::is_collection(second)) return true;
     a = a.element();

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/api/expr/expr.hpp>
+#include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/text/key_text.hpp>
 
 #include <cstdint>
@@ -71,8 +72,6 @@ class ValueSink {
   virtual void end_object() = 0;
   /// Copies a complete tape node and returns true, if this sink writes to a tape.
   virtual bool stored_node(const char* /*node*/) { return false; }
-  /// Internal. Returns whether an omitted member of a struct would get its default back.
-  [[nodiscard]] virtual bool restores_defaults() const noexcept { return false; }
 
   void key(std::string_view name) { key(name, false); }
   void key(const char* name) { key(detail::text::c_string(name), false); }
@@ -84,9 +83,12 @@ class ValueSink {
   ~ValueSink() = default;
 
  private:
+  friend struct detail::Access;
   friend void send_comment(ValueSink& sink, const detail::ItemComment& comment) {
     sink.take_comment(comment);
   }
+  /// Returns whether an omitted member of a struct would get its default back.
+  [[nodiscard]] virtual bool restores_defaults() const noexcept { return false; }
   virtual void take_comment(const detail::ItemComment& /*comment*/) {}
 };
 

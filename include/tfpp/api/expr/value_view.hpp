@@ -4,6 +4,7 @@
 // `ValueView` and `LiteralView`: the parameter types that accept any C++ value.
 
 #include <tfpp/api/base/path_text.hpp>
+#include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/document/expr/designators.hpp>
@@ -44,23 +45,8 @@ class BasicKey {
     detail::reject_value<T, Expressions>();
   }
   // NOLINTEND(google-explicit-constructor)
-  /// Internal. Makes a key that is stored as `key` says.
+  /// @private Makes a key that is stored as `key` says.
   explicit BasicKey(const detail::text::KeyText& key) noexcept : text_(key) {}
-
-#ifndef emit  // A macro of Qt.
-  /// Internal: the name of `send` up to release 0.3.
-  template <class Sink>
-  decltype(auto) emit(Sink& sink) const {
-    return send(sink);
-  }
-#endif
-  /// Internal. Passes the key to `sink`.
-  template <class Sink>
-  decltype(auto) send(Sink& sink) const {
-    if (expr_ != nullptr) [[unlikely]]
-      return sink.key(expr_->view());
-    return sink.key(text_);
-  }
 
   /// Returns the key if it is a plain string, or null if it is an expression.
   [[nodiscard]] const detail::text::KeyText* as_text() const noexcept {
@@ -71,6 +57,16 @@ class BasicKey {
   [[nodiscard]] const detail::text::KeyText& text() const noexcept { return text_; }
 
  private:
+  friend struct detail::Access;
+
+  /// Passes the key to `sink`.
+  template <class Sink>
+  decltype(auto) send(Sink& sink) const {
+    if (expr_ != nullptr) [[unlikely]]
+      return sink.key(expr_->view());
+    return sink.key(text_);
+  }
+
   detail::text::KeyText text_;
   const Expr* expr_ = nullptr;
 };
@@ -222,8 +218,8 @@ class BasicView {
       check_alternative(value);
       visit([this](const auto& alternative) { ::new (this) BasicView(alternative); }, value);
     } else if constexpr (detail::StoresNode<T>) {
-      kind_ = value.node() ? Kind::stored : Kind::absent;
-      other_ = {value.node().id(), &T::emit_stored};
+      kind_ = detail::Access::node(value) ? Kind::stored : Kind::absent;
+      other_ = {detail::Access::node(value).id(), detail::Access::emitter<T>()};
       if constexpr (requires { if_commented(value); }) {
         if (const void* const commented = if_commented(value)) [[unlikely]] {
           kind_ = Kind::other;
@@ -261,13 +257,6 @@ class BasicView {
   /// Returns whether the value is `nullptr`.
   [[nodiscard]] bool is_nullptr() const noexcept { return kind_ == Kind::null; }
 
-#ifndef emit  // A macro of Qt.
-  /// Does the same as `send`.
-  template <class Sink>
-  void emit(Sink& sink) const {
-    send(sink);
-  }
-#endif
   /// Emits the value to `sink`. If `Sink` is a `final` class, the calls are devirtualized.
   template <class Sink>
   void send(Sink& sink) const {
@@ -276,7 +265,7 @@ class BasicView {
     sink.begin_object();
     for (const BasicMember<Expressions>& member : members_) {
       if (member.value.is_absent()) continue;
-      member.key.send(sink);
+      detail::Access::send(member.key, sink);
       member.value.send(sink);
     }
     sink.end_object();

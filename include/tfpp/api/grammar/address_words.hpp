@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/grammar/address_kind.hpp>
 #include <tfpp/grammar.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 
@@ -12,30 +13,7 @@
 ///
 /// @see https://developer.hashicorp.com/terraform/language/expressions/references
 /// @see https://github.com/hashicorp/terraform/blob/main/internal/addrs/parse_ref.go
-namespace tfpp {
-
-// g++ wrongly warns that an enumerator shadows `tfpp::terraform`, the product.
-TFPP_SAVE_WARNINGS
-TFPP_IGNORE_WARNING("-Wshadow")
-/// The kind of object that an address names.
-enum class AddressKind : std::uint8_t {
-  resource,   ///< `aws_instance.web`, a managed resource
-  data,       ///< `data.aws_ami.ubuntu`
-  ephemeral,  ///< `ephemeral.random_password.db`
-  action,     ///< `action.aws_lambda_invoke.f`
-  variable,   ///< `var.env`
-  local,      ///< `local.zones`
-  module,     ///< `module.net`
-  each,       ///< `each.key`, `each.value`
-  count,      ///< `count.index`
-  path,       ///< `path.module`
-  terraform,  ///< `terraform.workspace`
-  self_,      ///< `self`
-  unknown,    ///< a bare name, such as a variable that is not in scope
-};
-TFPP_RESTORE_WARNINGS
-
-namespace detail {
+namespace tfpp::detail {
 
 /// A word that starts a reference and is not the type of a managed resource.
 struct AddressRoot {
@@ -170,5 +148,4 @@ constexpr bool is_reserved_in_targets(std::string_view word) noexcept {
   return root != nullptr ? root->names < 2 && word != tofu_root : is_reserved_root(word);
 }
 
-}  // namespace detail
-}  // namespace tfpp
+}  // namespace tfpp::detail

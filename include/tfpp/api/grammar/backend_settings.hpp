@@ -10,25 +10,25 @@
 #include <initializer_list>
 #include <string_view>
 
-namespace tfpp::grammar {
+namespace tfpp::detail {
 
-/// Internal. The data source that reads the outputs in another root's state.
+/// The data source that reads the outputs in another root's state.
 inline constexpr std::string_view remote_state_type = "terraform_remote_state";
 
-/// Internal. Its argument with the outputs that a state may lack.
+/// Its argument with the outputs that a state may lack.
 inline constexpr std::string_view remote_state_defaults = "defaults";
 
-/// Internal. Its argument with the settings of the backend.
-inline constexpr std::string_view remote_state_config = "config";
-/// Internal. Its attribute with the outputs.
+/// Its argument with the settings of the backend.
+inline constexpr std::string_view remote_state_settings = "config";
+/// Its attribute with the outputs.
 inline constexpr std::string_view remote_state_outputs = "outputs";
 
-/// Internal. Returns whether a data source has the outputs of another root, as one attribute.
+/// Returns whether a data source has the outputs of another root, as one attribute.
 constexpr bool reads_root_outputs(std::string_view type) noexcept {
   return type == remote_state_type || type == "tfe_outputs";
 }
 
-/// Internal. A backend that `terraform_remote_state` can read. Names are separated by spaces.
+/// A backend that `terraform_remote_state` can read. Names are separated by spaces.
 struct BackendRow {
   std::string_view type{};
   /// The settings that a reader needs in its configuration. Others can come from the environment.
@@ -53,7 +53,7 @@ inline constexpr BackendRow backend_rows[] = {
     {"s3", "bucket key", "access_key secret_key sse_customer_key token web_identity_token"},
 };
 
-/// Internal. The settings that a backend has in any recent version, and those within a setting.
+/// The settings that a backend has in any recent version, and those within a setting.
 struct BackendNames {
   /// A dot separates the backend from its setting.
   std::string_view type{};
@@ -128,63 +128,59 @@ inline constexpr BackendNames backend_names[] = {
     {"s3.endpoints", "dynamodb iam s3 sso sts"},
 };
 
-/// Internal. Returns the names of the settings of a backend, or nothing if they are not known.
+/// Returns the names of the settings of a backend, or nothing if they are not known.
 constexpr std::string_view settings_of_backend(std::string_view type) noexcept {
   for (const BackendNames& row : backend_names)
     if (row.type == type) return row.settings;
   return {};
 }
 
-/// Internal. Returns whether a backend is known to take `name` as an argument, and not as a block.
+/// Returns whether a backend is known to take `name` as an argument, and not as a block.
 constexpr bool is_backend_argument(std::string_view type, std::string_view name) noexcept {
-  return has_word(settings_of_backend(type), name) && !has_built_in_block(type, name);
+  return grammar::has_word(settings_of_backend(type), name) && !has_built_in_block(type, name);
 }
 
-/// Internal. The settings that the `s3` backend has only before `nested_role_since`.
+/// The settings that the `s3` backend has only before `nested_role_since`.
 inline constexpr std::string_view flat_role_settings =
     "assume_role_duration_seconds assume_role_policy assume_role_policy_arns assume_role_tags "
     "assume_role_transitive_tag_keys external_id role_arn session_name";
 
-/// The credentials in the `connection` block of a provisioner.
-inline constexpr std::string_view connection_credentials =
-    "password private_key bastion_password bastion_private_key proxy_user_password";
-
-/// Internal. The backends that exist only before `removed_backends_since`.
+/// The backends that exist only before `removed_backends_since`.
 inline constexpr std::string_view removed_backends =
     "artifactory atlas azure etcd etcdv3 manta swift";
-/// Internal. The backend that keeps the state in memory, where no other root can read it.
+/// The backend that keeps the state in memory, where no other root can read it.
 inline constexpr std::string_view memory_backend = "inmem";
 
-/// Internal. Returns null for an unknown backend.
+/// Returns null for an unknown backend.
 constexpr const BackendRow* find_backend(std::string_view type) noexcept {
   for (const BackendRow& row : backend_rows)
     if (row.type == type) return &row;
   return nullptr;
 }
 
-/// Internal. Returns whether a version has a backend.
+/// Returns whether a version has a backend.
 /// @param is_old Whether that is one before `removed_backends_since`.
 constexpr bool is_backend(std::string_view type, bool is_old) noexcept {
   return type == memory_backend || find_backend(type) != nullptr ||
-         (is_old && has_word(removed_backends, type));
+         (is_old && grammar::has_word(removed_backends, type));
 }
 
-/// Internal. The file in which `init` records the providers of a root.
+/// The file in which `init` records the providers of a root.
 inline constexpr std::string_view dependency_lock_file = ".terraform.lock.hcl";
-/// Internal. The suffix that Terraform recommends for files for `-backend-config`.
+/// The suffix that Terraform recommends for files for `-backend-config`.
 inline constexpr std::string_view backend_file_suffix = ".tfbackend";
-/// Internal. Patterns for the usual paths of files for `-backend-config`.
+/// Patterns for the usual paths of files for `-backend-config`.
 inline constexpr std::string_view backend_file_names =
     "*.tfbackend *.tfbackend.json *backend*.hcl *backend*.conf *backend*.config "
     "*backend*.tfvars *backend*.tfvars.json";
 
-/// Internal. The name of a state's file if no setting gives one.
+/// The name of a state's file if no setting gives one.
 inline constexpr std::string_view default_state_file = "terraform.tfstate";
-/// Internal. What the local backend appends to the path of a state for its backup.
+/// What the local backend appends to the path of a state for its backup.
 inline constexpr std::string_view state_backup_suffix = ".backup";
-/// Internal. The workspace that is selected at first.
+/// The workspace that is selected at first.
 inline constexpr std::string_view default_workspace = "default";
-/// Internal. Returns whether a name needs no escapes as a segment of a URL, as that of a workspace.
+/// Returns whether a name needs no escapes as a segment of a URL, as that of a workspace.
 constexpr bool is_workspace_name(std::string_view name) noexcept {
   return !name.empty() &&
          name.find_first_not_of(
@@ -192,7 +188,7 @@ constexpr bool is_workspace_name(std::string_view name) noexcept {
              std::string_view::npos;
 }
 
-/// Internal. What it means if a setting that locates a state is not set.
+/// What it means if a setting that locates a state is not set.
 enum class Unset : std::uint8_t {
   /// It must come from `-backend-config`, so it can differ between roots.
   unknown,
@@ -202,7 +198,7 @@ enum class Unset : std::uint8_t {
   fallback,
 };
 
-/// Internal. A setting that says where a backend keeps a state.
+/// A setting that says where a backend keeps a state.
 struct LocationSetting {
   std::string_view backend{};
   /// A dot separates nested names, and a space separates alternatives.
@@ -251,13 +247,13 @@ inline constexpr LocationSetting location_settings[] = {
     {"s3", "region", Unset::ambient, "", "AWS_REGION"},
 };
 
-/// Internal. Where the local backend keeps the other workspaces, each in a directory of its name.
+/// Where the local backend keeps the other workspaces, each in a directory of its name.
 inline constexpr LocationSetting local_workspaces{"local", "workspace_dir", Unset::fallback,
                                                   "terraform.tfstate.d"};
-/// Internal. What the S3 backend puts before the key of the other workspaces.
+/// What the S3 backend puts before the key of the other workspaces.
 inline constexpr LocationSetting s3_workspaces{"s3", "workspace_key_prefix", Unset::fallback,
                                                "env:"};
-/// Internal. How a workspace other than the default one changes a setting that locates a state.
+/// How a workspace other than the default one changes a setting that locates a state.
 struct WorkspaceAffix {
   std::string_view backend{};
   std::string_view setting{};
@@ -270,23 +266,23 @@ inline constexpr WorkspaceAffix workspace_affixes[] = {
     {"azurerm", "key", "env:"}, {"consul", "path", "-env:"},        {"cos", "prefix", "/"},
     {"oss", "prefix", "/"},     {"s3", "key", "/", &s3_workspaces},
 };
-/// Internal. The setting to which the remote backend appends the selected workspace.
+/// The setting to which the remote backend appends the selected workspace.
 inline constexpr std::string_view workspace_prefix_setting = "workspaces.prefix";
-/// Internal. The setting of `cloud` that says which workspaces can be selected.
+/// The setting of `cloud` that says which workspaces can be selected.
 inline constexpr std::string_view workspace_tags_setting = "workspaces.tags";
 
-/// Internal. Returns whether a backend joins its last two location settings to one path.
+/// Returns whether a backend joins its last two location settings to one path.
 constexpr bool joins_prefix_and_key(std::string_view backend) noexcept {
   return backend == "cos" || backend == "oss";
 }
 
-/// Internal. Returns whether `host` is one of the endpoints that all serve the same buckets.
+/// Returns whether `host` is one of the endpoints that all serve the same buckets.
 constexpr bool is_usual_endpoint(std::string_view backend, std::string_view host) noexcept {
   return backend == "s3" &&
          (host.ends_with(".amazonaws.com") || host.ends_with(".amazonaws.com.cn"));
 }
 
-/// Internal. Returns the same text for the regions of AWS that share their buckets.
+/// Returns the same text for the regions of AWS that share their buckets.
 constexpr std::string_view partition_of(std::string_view region) noexcept {
   for (const std::string_view start :
        {"cn-", "eu-isoe-", "eusc-", "us-gov-", "us-iso-", "us-isob-", "us-isof-"})
@@ -294,26 +290,27 @@ constexpr std::string_view partition_of(std::string_view region) noexcept {
   return {};
 }
 
-/// Internal. How a setting that locates a state is read, which decides when two values are equal.
+/// How a setting that locates a state is read, which decides when two values are equal.
 enum class LocationForm : std::uint8_t { exact, any_case, object_path, url, postgres_connection };
 
-/// Internal. Returns the form of a backend's setting.
+/// Returns the form of a backend's setting.
 constexpr LocationForm location_form(std::string_view backend, std::string_view setting) noexcept {
   if (setting == "conn_str") return LocationForm::postgres_connection;
-  if (setting.starts_with("endpoint") || has_word("address host hostname", setting))
+  if (setting.starts_with("endpoint") || grammar::has_word("address host hostname", setting))
     return LocationForm::url;
   if (backend == "remote" || setting == "environment") return LocationForm::any_case;
-  if (backend != "local" && (setting.starts_with("prefix") || has_word("key path", setting)))
+  if (backend != "local" &&
+      (setting.starts_with("prefix") || grammar::has_word("key path", setting)))
     return LocationForm::object_path;
   return LocationForm::exact;
 }
 
-/// Internal. Returns whether a setting takes either a secret or the path of a file that holds it.
+/// Returns whether a setting takes either a secret or the path of a file that holds it.
 constexpr bool takes_secret_or_path(std::string_view backend, std::string_view setting) noexcept {
-  return backend == "gcs" && has_word("credentials encryption_key", setting);
+  return backend == "gcs" && grammar::has_word("credentials encryption_key", setting);
 }
 
-/// Internal. Returns whether the value of a backend's setting is a local path.
+/// Returns whether the value of a backend's setting is a local path.
 constexpr bool names_file(std::string_view backend, std::string_view setting) noexcept {
   if (backend == "local") return setting == "path" || setting == "workspace_dir";
   for (const std::string_view suffix : {"_file", "_files", "_path", "_paths", "_dir", "_bundle"})
@@ -321,11 +318,11 @@ constexpr bool names_file(std::string_view backend, std::string_view setting) no
   return takes_secret_or_path(backend, setting);
 }
 
-/// Internal. Returns whether the text `value` of a backend's setting is a secret.
+/// Returns whether the text `value` of a backend's setting is a secret.
 constexpr bool is_credential(std::string_view backend, std::string_view setting,
                              std::string_view value) noexcept {
   const BackendRow* const row = find_backend(backend);
-  if (row == nullptr || !has_word(row->credentials, setting)) return false;
+  if (row == nullptr || !grammar::has_word(row->credentials, setting)) return false;
   if (!takes_secret_or_path(backend, setting)) return true;
   // A key is JSON or Base64. Only the latter can have a slash, and then it is long.
   constexpr auto none = std::string_view::npos;
@@ -333,12 +330,13 @@ constexpr bool is_credential(std::string_view backend, std::string_view setting,
   return value.find('.') == none && (value.find('/') == none || value.size() >= 43);
 }
 
-/// Internal. Returns whether `terraform_remote_state` takes a backend's nested block as a list of
+/// Returns whether `terraform_remote_state` takes a backend's nested block as a list of
 /// objects, and not as one object.
 constexpr bool is_block_list(std::string_view backend, std::string_view setting,
-                             Target target) noexcept {
+                             grammar::Target target) noexcept {
   if (!has_built_in_block(backend, setting) || backend == "remote") return false;
-  return backend != "kubernetes" || !available(Since{{1, 10}, never}, target);
+  return backend != "kubernetes" ||
+         !grammar::available(grammar::Since{{1, 10}, grammar::never}, target);
 }
 
-}  // namespace tfpp::grammar
+}  // namespace tfpp::detail

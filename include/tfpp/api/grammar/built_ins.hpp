@@ -13,7 +13,7 @@
 ///     is_impure_function("uuid");                                 // true
 ///
 /// @see https://developer.hashicorp.com/terraform/language/resources/terraform-data
-namespace tfpp::grammar {
+namespace tfpp::detail {
 
 /// The parts of `terraform.io/builtin/terraform`, the source address of the built-in provider.
 inline constexpr std::string_view built_in_host = "terraform.io";
@@ -25,31 +25,31 @@ inline constexpr std::string_view built_in_provider = "terraform";
   return type.substr(0, type.find('_'));
 }
 
-/// Internal. The built-in resource type, and its only argument that replaces an object.
+/// The built-in resource type, and its only argument that replaces an object.
 inline constexpr std::string_view data_resource_type = "terraform_data";
-/// Internal. See `data_resource_type`.
+/// See `data_resource_type`.
 inline constexpr std::string_view replacement_trigger = "triggers_replace";
-/// Internal. Its argument that it passes on, and the attribute that has the value after an apply.
+/// Its argument that it passes on, and the attribute that has the value after an apply.
 inline constexpr std::string_view data_resource_input = "input";
-/// Internal. See `data_resource_input`.
+/// See `data_resource_input`.
 inline constexpr std::string_view data_resource_output = "output";
 
 /// A resource type or data source of the built-in provider.
 struct BuiltInResource {
-  const BlockType* block = nullptr;
+  const grammar::BlockType* block = nullptr;
   std::string_view type{};
-  Since since{};
+  grammar::Since since{};
 };
 
 inline constexpr BuiltInResource built_in_resources[] = {
-    {&resource_block, data_resource_type, terraform_data_since},
-    {&data_block, "terraform_remote_state"},
+    {&grammar::resource_block, data_resource_type, grammar::terraform_data_since},
+    {&grammar::data_block, "terraform_remote_state"},
 };
 
 /// Returns the built-in resource that is declared by a `block` whose first label is `type`, or
 /// null.
 [[nodiscard]] constexpr const BuiltInResource* find_built_in_resource(
-    const BlockType& block, std::string_view type) noexcept {
+    const grammar::BlockType& block, std::string_view type) noexcept {
   for (const BuiltInResource& resource : built_in_resources) {
     if (resource.block == block && resource.type == type) return &resource;
   }
@@ -66,12 +66,12 @@ inline constexpr BuiltInResource built_in_resources[] = {
 
 /// Returns whether the result of a function changes with each call, and so is unknown in a plan.
 [[nodiscard]] constexpr bool is_impure_function(std::string_view name) noexcept {
-  return has_word("bcrypt timestamp uuid", name);
+  return grammar::has_word("bcrypt timestamp uuid", name);
 }
 
 /// Returns whether a function suppresses the errors in its arguments.
 [[nodiscard]] constexpr bool catches_errors(std::string_view name) noexcept {
-  return has_word("try can", name);
+  return grammar::has_word("try can", name);
 }
 
-}  // namespace tfpp::grammar
+}  // namespace tfpp::detail

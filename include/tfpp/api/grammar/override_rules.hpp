@@ -14,7 +14,7 @@
 ///
 /// @see https://developer.hashicorp.com/terraform/language/files/override
 /// @see https://github.com/hashicorp/terraform/blob/main/internal/configs/module_merge.go
-namespace tfpp::grammar {
+namespace tfpp::detail {
 
 /// The effect of an item in an override file.
 enum class OverrideEffect : std::uint8_t {
@@ -32,24 +32,27 @@ enum class OverrideEffect : std::uint8_t {
 
 /// The rule for a top-level block.
 struct BlockOverride {
-  const BlockType* block = nullptr;
+  const grammar::BlockType* block = nullptr;
   OverrideEffect effect = OverrideEffect::rejected;
   /// Terraform's summary when there is no base to merge into.
   std::string_view missing_base{};
 };
 
 inline constexpr BlockOverride block_overrides[] = {
-    {&resource_block, OverrideEffect::merges, "Missing resource to override"},
-    {&action_block, OverrideEffect::merges, "Missing resource to override"},
-    {&data_block, OverrideEffect::merges, "Missing data resource to override"},
-    {&module_block, OverrideEffect::merges, "Missing module call to override"},
-    {&variable_block, OverrideEffect::merges, "Missing base variable declaration to override"},
-    {&output_block, OverrideEffect::merges, "Missing base output definition to override"},
-    {&locals_block, OverrideEffect::merges, "Missing base local value definition to override"},
-    {&provider_block, OverrideEffect::merges, "Missing base provider configuration for override"},
-    {&terraform_block, OverrideEffect::merges},
-    {&removed_block, OverrideEffect::ignored},
-    {&ephemeral_block, OverrideEffect::ignored},
+    {&grammar::resource_block, OverrideEffect::merges, "Missing resource to override"},
+    {&grammar::action_block, OverrideEffect::merges, "Missing resource to override"},
+    {&grammar::data_block, OverrideEffect::merges, "Missing data resource to override"},
+    {&grammar::module_block, OverrideEffect::merges, "Missing module call to override"},
+    {&grammar::variable_block, OverrideEffect::merges,
+     "Missing base variable declaration to override"},
+    {&grammar::output_block, OverrideEffect::merges, "Missing base output definition to override"},
+    {&grammar::locals_block, OverrideEffect::merges,
+     "Missing base local value definition to override"},
+    {&grammar::provider_block, OverrideEffect::merges,
+     "Missing base provider configuration for override"},
+    {&grammar::terraform_block, OverrideEffect::merges},
+    {&grammar::removed_block, OverrideEffect::ignored},
+    {&grammar::ephemeral_block, OverrideEffect::ignored},
 };
 
 /// The rule for a nested block, in whichever block it appears.
@@ -59,18 +62,18 @@ struct NestedBlockOverride {
 };
 
 inline constexpr NestedBlockOverride nested_block_overrides[] = {
-    {schema_escape_block.name, OverrideEffect::merges},
-    {resource_lifecycle_block.name, OverrideEffect::merges},
-    {config_block.name, OverrideEffect::merges},
-    {validation_block.name, OverrideEffect::rejected},
-    {precondition_block.name, OverrideEffect::rejected},
-    {postcondition_block.name, OverrideEffect::rejected},
+    {grammar::schema_escape_block.name, OverrideEffect::merges},
+    {grammar::resource_lifecycle_block.name, OverrideEffect::merges},
+    {grammar::config_block.name, OverrideEffect::merges},
+    {grammar::validation_block.name, OverrideEffect::rejected},
+    {grammar::precondition_block.name, OverrideEffect::rejected},
+    {grammar::postcondition_block.name, OverrideEffect::rejected},
 };
 
 /// The rule for an argument that the language defines.
 struct ArgumentOverride {
   /// The block that contains the argument; null for any block.
-  const BlockType* block = nullptr;
+  const grammar::BlockType* block = nullptr;
   std::string_view name{};
   OverrideEffect effect = OverrideEffect::replaces;
   /// The argument that Terraform uses instead if the merged block has both.
@@ -83,14 +86,14 @@ inline constexpr ArgumentOverride argument_overrides[] = {
     {.name = "count", .wins_over = "for_each"},
     {.name = "for_each", .loses_to = "count"},
     {.name = "depends_on", .effect = OverrideEffect::rejected},
-    {&module_block, "providers", OverrideEffect::replaces_unless_empty},
-    {&output_block, "description", OverrideEffect::replaces_unless_empty},
-    {&resource_lifecycle_block, "ignore_changes", OverrideEffect::replaces_unless_empty},
-    {&resource_lifecycle_block, "replace_triggered_by", OverrideEffect::ignored},
+    {&grammar::module_block, "providers", OverrideEffect::replaces_unless_empty},
+    {&grammar::output_block, "description", OverrideEffect::replaces_unless_empty},
+    {&grammar::resource_lifecycle_block, "ignore_changes", OverrideEffect::replaces_unless_empty},
+    {&grammar::resource_lifecycle_block, "replace_triggered_by", OverrideEffect::ignored},
 };
 
 /// Returns the rule for a top-level block. Blocks without an entry are rejected.
-[[nodiscard]] constexpr BlockOverride block_override(const BlockType& block) noexcept {
+[[nodiscard]] constexpr BlockOverride block_override(const grammar::BlockType& block) noexcept {
   for (const BlockOverride& rule : block_overrides) {
     if (rule.block == block) return rule;
   }
@@ -98,7 +101,8 @@ inline constexpr ArgumentOverride argument_overrides[] = {
 }
 
 /// Returns the effect of a nested block. Blocks without an entry replace the base.
-[[nodiscard]] constexpr OverrideEffect nested_block_override(const BlockType& block) noexcept {
+[[nodiscard]] constexpr OverrideEffect nested_block_override(
+    const grammar::BlockType& block) noexcept {
   for (const NestedBlockOverride& rule : nested_block_overrides) {
     if (rule.type == block.name) return rule.effect;
   }
@@ -107,7 +111,7 @@ inline constexpr ArgumentOverride argument_overrides[] = {
 
 /// Returns the rule for the argument `name` of `block`. Arguments without an entry replace the
 /// base.
-[[nodiscard]] constexpr ArgumentOverride argument_override(const BlockType& block,
+[[nodiscard]] constexpr ArgumentOverride argument_override(const grammar::BlockType& block,
                                                            std::string_view name) noexcept {
   for (const ArgumentOverride& rule : argument_overrides) {
     if (rule.name == name && (rule.block == nullptr || rule.block == block)) return rule;
@@ -115,4 +119,4 @@ inline constexpr ArgumentOverride argument_overrides[] = {
   return {.block = &block, .name = name};
 }
 
-}  // namespace tfpp::grammar
+}  // namespace tfpp::detail

@@ -13,17 +13,18 @@
 ///     converts_to_bool("yes");                        // false
 ///
 /// @see https://developer.hashicorp.com/terraform/language/expressions/types#type-conversion
-namespace tfpp::grammar {
+namespace tfpp::detail {
 
 /// Returns whether some values of the kind `from` convert to the kind `to`. Whether a given value
 /// does also depends on its text or its elements.
-[[nodiscard]] constexpr bool kind_converts(TypeKind from, TypeKind to) noexcept {
-  if (from == to || from == TypeKind::any || to == TypeKind::any) return true;
+[[nodiscard]] constexpr bool kind_converts(grammar::TypeKind from, grammar::TypeKind to) noexcept {
+  if (from == to || from == grammar::TypeKind::any || to == grammar::TypeKind::any) return true;
   // Numbers and bools do not convert to each other.
-  if (is_primitive(from) && is_primitive(to))
-    return from == TypeKind::string || to == TypeKind::string;
-  if (to == TypeKind::list || to == TypeKind::set) return is_sequence(from);
-  return has_keys(from) && has_keys(to);
+  if (grammar::is_primitive(from) && grammar::is_primitive(to))
+    return from == grammar::TypeKind::string || to == grammar::TypeKind::string;
+  if (to == grammar::TypeKind::list || to == grammar::TypeKind::set)
+    return grammar::is_sequence(from);
+  return grammar::has_keys(from) && grammar::has_keys(to);
 }
 
 /// Returns whether Terraform converts a string to `true`, as it does `"true"` and `"1"`.
@@ -66,10 +67,10 @@ namespace tfpp::grammar {
 }
 
 /// Returns whether Terraform converts the string `text` to the kind `to`.
-[[nodiscard]] constexpr bool text_converts(std::string_view text, TypeKind to) noexcept {
-  if (to == TypeKind::number) return converts_to_number(text);
-  if (to == TypeKind::boolean) return converts_to_bool(text);
-  return kind_converts(TypeKind::string, to);
+[[nodiscard]] constexpr bool text_converts(std::string_view text, grammar::TypeKind to) noexcept {
+  if (to == grammar::TypeKind::number) return converts_to_number(text);
+  if (to == grammar::TypeKind::boolean) return converts_to_bool(text);
+  return kind_converts(grammar::TypeKind::string, to);
 }
 
-}  // namespace tfpp::grammar
+}  // namespace tfpp::detail

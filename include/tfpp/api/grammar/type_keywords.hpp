@@ -13,7 +13,7 @@
 ///     is_collection(type_keyword("set"));  // true
 ///
 /// @see https://developer.hashicorp.com/terraform/language/expressions/type-constraints
-namespace tfpp::grammar {
+namespace tfpp::detail {
 
 /// A keyword of a type constraint. `none` stands for any other word.
 enum class TypeKeyword : std::uint8_t {
@@ -35,8 +35,8 @@ enum class TypeKeyword : std::uint8_t {
   using enum TypeKeyword;
   if (word == "optional") return optional;
   constexpr TypeKeyword of_kind[] = {any, boolean, number, string, list, set, map, tuple, object};
-  const TypeKind kind = type_kind(word);
-  return word == type_word(kind) ? of_kind[static_cast<std::size_t>(kind)] : none;
+  const grammar::TypeKind kind = grammar::type_kind(word);
+  return word == grammar::type_word(kind) ? of_kind[static_cast<std::size_t>(kind)] : none;
 }
 
 /// Returns whether `keyword` is a complete type without arguments.
@@ -50,4 +50,4 @@ enum class TypeKeyword : std::uint8_t {
   return keyword == TypeKeyword::list || keyword == TypeKeyword::set || keyword == TypeKeyword::map;
 }
 
-}  // namespace tfpp::grammar
+}  // namespace tfpp::detail

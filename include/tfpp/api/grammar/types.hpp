@@ -305,9 +305,9 @@ struct BlockType {
   Since since{};
   /// Whether any argument or nested block is required. Derived from the lists above.
   bool has_required_items = any_required(arguments, blocks);
-  /// Internal. The row's place in `all_rows`, counting from 1.
+  /// @private The row's place in `all_rows`, counting from 1.
   std::uint8_t number = 0;
-  /// Internal. Returns the state of the binary that has this copy of the row.
+  /// @private Returns the state of the binary that has this copy of the row.
   detail::BinaryState (*state)() noexcept = binary_state;
 
   /// Returns whether both are the same row of the grammar. Their addresses do not tell, because

@@ -26,7 +26,7 @@ class JsonValue : public ValueReader {
   /// Returns a part of this value, such as `(*this)["tags"]`, as a `JsonValue`.
   /// @param name What error messages call the part. It must be a literal or a key in this value.
   [[nodiscard]] JsonValue share(const ValueReader& part, std::string_view name = {}) const {
-    return {part.node(), name, part.place().owner};
+    return {detail::node_of(part), name, detail::place_of(part).owner};
   }
 
  private:

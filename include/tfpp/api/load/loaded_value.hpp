@@ -3,6 +3,7 @@
 
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/document.hpp>
+#include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/included.hpp>
 #include <tfpp/save.hpp>
 
@@ -45,10 +46,8 @@ T read_data_as(const Source* layers, std::size_t count, const StructOptions& opt
 /// The contents of a settings file from `load_value`, or of several from `load_layers`.
 class LoadedValue {
  public:
-  /// Internal. Keeps the text in `source`.
+  /// @private Keeps the text in `source`.
   explicit LoadedValue(detail::Source source) { layers_.push_back(std::move(source)); }
-  /// Internal. Reads the files from `first` to `end`.
-  LoadedValue(const PathText* first, const PathText* end);
 
   /// Converts the file to a struct, container, enum or scalar, in linear time. It needs
   /// `tfpp/structs.hpp`. Strings stay literal, and `options` can allow unknown keys.
@@ -63,6 +62,10 @@ class LoadedValue {
   }
 
  private:
+  friend struct detail::Access;
+  /// Reads the files from `first` to `end`.
+  LoadedValue(const PathText* first, const PathText* end);
+
   std::vector<detail::Source> layers_;
 };
 
@@ -84,14 +87,14 @@ class LoadedValue {
 /// @throws Error if there is no path, or if a file cannot be read. `LoadedValue::as` reports each
 ///   mistake with the file and line of its layer.
 [[nodiscard]] inline LoadedValue load_layers(std::initializer_list<PathText> paths) {
-  return {paths.begin(), paths.end()};
+  return detail::Access::make<LoadedValue>(paths.begin(), paths.end());
 }
 /// Like the overload above, for a container of strings or paths.
 template <class Paths>
 requires std::is_convertible_v<const typename Paths::value_type&, PathText>
 [[nodiscard]] LoadedValue load_layers(const Paths& paths) {
   const std::vector<PathText> all(paths.begin(), paths.end());
-  return {all.data(), all.data() + all.size()};
+  return detail::Access::make<LoadedValue>(all.data(), all.data() + all.size());
 }
 
 }  // namespace tfpp

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/text/key_text.hpp>
 #include <tfpp/impl/language/grammar/listed_names.hpp>
 
@@ -52,10 +53,6 @@ class Name {
 
   /// Returns the characters of the name, which this object does not own.
   [[nodiscard]] constexpr std::string_view view() const noexcept { return key_.view(); }
-  /// Internal. Returns the hash by which a body finds the name.
-  [[nodiscard]] constexpr std::uint32_t hash() const noexcept { return key_.hash(); }
-  /// Internal. Returns the name in the form that a tape stores.
-  [[nodiscard]] constexpr const detail::text::KeyText& key() const noexcept { return key_; }
   /// Returns false if no open grammar row lists this name. May give false positives.
   [[nodiscard]] constexpr bool is_listed() const noexcept {
     return !key_.is_unlisted() && is_listed(key_.hash());
@@ -66,6 +63,13 @@ class Name {
   }
 
  private:
+  friend struct detail::Access;
+
+  /// Returns the hash by which a body finds the name.
+  [[nodiscard]] constexpr std::uint32_t hash() const noexcept { return key_.hash(); }
+  /// Returns the name in the form that a tape stores.
+  [[nodiscard]] constexpr const detail::text::KeyText& key() const noexcept { return key_; }
+
   detail::text::KeyText key_;
 };
 

@@ -3,6 +3,7 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/api/load/json_value.hpp>
+#include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/alive.hpp>
 
 #include <concepts>
@@ -217,21 +218,21 @@ class Mocks {
   /// @throws Error for any other kind of document, or one that was loaded with errors.
   Mocks& add(const Document& file) TFPP_LIFETIMEBOUND;
 
-  /// Internal: adds a mock that computes.
+ private:
+  friend struct detail::Access;
+
+  /// Adds a mock that computes.
   Mocks& add_mock(detail::Mock mock) TFPP_LIFETIMEBOUND;
-  /// Internal: returns the mocks in the order in which they were added.
+  /// Returns the mocks in the order in which they were added.
   [[nodiscard]] const std::vector<detail::Mock>& all() const TFPP_LIFETIMEBOUND {
     alive_.check();
     return all_;
   }
-
-  /// Internal.
   [[nodiscard]] const detail::TestSettings& settings() const TFPP_LIFETIMEBOUND {
     alive_.check();
     return settings_;
   }
 
- private:
   detail::Alive alive_{};
   std::vector<detail::Mock> all_{};
   detail::TestSettings settings_{};

@@ -130,7 +130,7 @@ struct ResourceChange {
   bool forgets_old = false;
   /// In the plan of a whole project, the path of the root. Otherwise empty.
   std::string root{};
-  /// Internal: in an offline plan, the object if it has a string that is partly known.
+  /// @private In an offline plan, the object if it has a string that is partly known.
   detail::Shared<EvaluatedValue> evaluated{};
   /// The provider configuration that it uses: `aws`, `aws.eu`, or `module.old.aws` for one that a
   /// module has itself. Empty if the plan does not say, as for a block that has been deleted.
@@ -160,7 +160,7 @@ struct OutputChange {
   JsonValue after_unknown{};
   /// In the plan of a whole project, the path of the root. Otherwise empty.
   std::string root{};
-  /// Internal: like that of a `ResourceChange`.
+  /// @private Like that of a `ResourceChange`.
   detail::Shared<EvaluatedValue> evaluated{};
   /// The corresponding member of `output_changes`.
   JsonValue json{};
@@ -288,15 +288,15 @@ struct Plan {  // Write ::Plan for a type of your own.
   /// The providers' schemas, with which predicates check their patterns, paths and matchers. An
   /// offline plan has those that it was made with; give any other plan its schemas here.
   Schemas schemas{};
-  /// Internal: the predicates' index of `changes`.
+  /// @private The predicates' index of `changes`.
   detail::Memo memo{};
-  /// Internal: the sensitive outputs of other roots that can reach this one, for messages to hide.
+  /// @private The sensitive outputs of other roots that can reach this one, for messages to hide.
   std::map<std::string, JsonValue> read_secrets{};
   /// The data sources of an offline plan, which are not among its `changes`.
   std::vector<ResourceChange> reads{};
   /// The provider configurations of an offline plan. The `name` of each is its alias.
   std::vector<ResourceChange> providers{};
-  /// Internal: what an offline plan was made from, for each root. Empty for any other plan.
+  /// @private What an offline plan was made from, for each root. Empty for any other plan.
   std::vector<detail::Shared<detail::PlanOrigin>> origins{};
 
   /// Returns `ok`.

@@ -30,25 +30,18 @@ class [[nodiscard]] TerraformVerdict : public Verdict {
  public:
   /// Creates a verdict that has `passed` or not, with `message` as its explanation.
   TerraformVerdict(bool passed, std::string message, bool is_skipped = false,
-                   std::vector<std::string> invalid_roots = {},
                    std::vector<std::string> rejected_roots = {}, bool has_failed_download = false)
       : Verdict(passed, std::move(message)),
         skipped_(is_skipped),
         has_failed_download_(has_failed_download),
-        invalid_roots_(std::move(invalid_roots)),
         rejected_roots_(std::move(rejected_roots)) {}
 
   /// Returns true if no program was found: `if (verdict.skipped()) GTEST_SKIP() << verdict;`
   [[nodiscard]] bool skipped() const noexcept { return skipped_; }
 
-  /// Returns the roots of a project that `validate` has rejected. A root in which `init` failed, as
-  /// it does without a network, fails the verdict too, but is not among them.
-  [[nodiscard]] const std::vector<std::string>& invalid_roots() const noexcept TFPP_LIFETIMEBOUND {
-    return invalid_roots_;
-  }
-
-  /// Returns the `invalid_roots`, and those that `init` has rejected for another reason than a
-  /// source that it could not reach, such as a version, a checksum or a Git tag that does not fit.
+  /// Returns the roots of a project that `validate` has rejected, and those that `init` has
+  /// rejected for another reason than a source that it could not reach, such as a version, a
+  /// checksum or a Git tag that does not fit.
   [[nodiscard]] const std::vector<std::string>& rejected_roots() const noexcept TFPP_LIFETIMEBOUND {
     return rejected_roots_;
   }
@@ -59,7 +52,6 @@ class [[nodiscard]] TerraformVerdict : public Verdict {
  private:
   bool skipped_;
   bool has_failed_download_;
-  std::vector<std::string> invalid_roots_;
   std::vector<std::string> rejected_roots_;
 };
 

@@ -4,6 +4,7 @@
 #include <tfpp/blocks/module.hpp>
 #include <tfpp/blocks/output.hpp>
 #include <tfpp/blocks/terraform.hpp>
+#include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/alive.hpp>
 #include <tfpp/impl/base/opaque.hpp>
 #include <tfpp/impl/document/model/holder.hpp>
@@ -77,7 +78,7 @@ class FolderEdits {
   template <class B, class F, detail::Included = detail::EditHeader>
   std::size_t for_each(std::string_view pattern, F&& edit) {
     std::size_t count = 0;
-    static_cast<Derived&>(*this).edit_modules([&](detail::EditedModules& modules) {
+    detail::Access::edit_modules(static_cast<Derived&>(*this), [&](detail::EditedModules& modules) {
       count = detail::TypedEdit<B, F>{edit}.for_each(modules, pattern);
     });
     return count;
@@ -169,26 +170,27 @@ class ProjectFolder : public FolderEdits<Derived> {
     return typed;
   }
 
-  /// Internal. Returns everything that has been added to the folder.
-  [[nodiscard]] const detail::FolderContent& content() const { return builder_.content(); }
-  /// Internal. Edits the files of each module; see `detail::Holder`.
-  void edit_modules(detail::ModuleEdit edit) { detail::edit_folders({&own_content()}, edit); }
-  /// Internal. Describes all files; see `detail::Holder`.
-  void present(detail::HeldFiles& files) const { detail::present_folder(content(), files); }
-  /// Internal: see `detail::Holder`.
-  const detail::Memo& stamp(detail::Stamp& state) const {
-    return detail::stamp_folder(content(), state);
-  }
-
  protected:
   ProjectFolder(std::string_view path, const std::source_location& where) : builder_(path, where) {}
 
   [[nodiscard]] detail::FolderContent& own_content() { return builder_.content(); }
 
  private:
+  friend struct detail::Access;
   friend class Project;
   template <class Folder>
   friend Folder conform(const ProjectFolder<Folder>& folder, const Schemas& schemas);
+
+  /// Returns everything that has been added to the folder.
+  [[nodiscard]] const detail::FolderContent& content() const { return builder_.content(); }
+  /// Edits the files of each module; see `detail::Holder`.
+  void edit_modules(detail::ModuleEdit edit) { detail::edit_folders({&own_content()}, edit); }
+  /// Describes all files; see `detail::Holder`.
+  void present(detail::HeldFiles& files) const { detail::present_folder(content(), files); }
+  /// See `detail::Holder`.
+  const detail::Memo& stamp(detail::Stamp& state) const {
+    return detail::stamp_folder(content(), state);
+  }
 
   Derived& self() noexcept TFPP_LIFETIMEBOUND { return static_cast<Derived&>(*this); }
   void link(Module& block, const LocalModule& module, const std::source_location& where);
@@ -239,7 +241,7 @@ Module ProjectFolder<Derived>::call(std::string_view name, const LocalModule& mo
 template <class Derived>
 void ProjectFolder<Derived>::link(Module& block, const LocalModule& module,
                                   const std::source_location& where) {
-  builder_.link(block, module.content(), where);
+  builder_.link(block, detail::Access::content(module), where);
 }
 
 /// A root module: a folder in which Terraform runs, with a state of its own.

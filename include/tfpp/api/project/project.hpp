@@ -7,6 +7,7 @@
 #include <tfpp/api/project/report.hpp>
 #include <tfpp/check.hpp>
 #include <tfpp/diff.hpp>
+#include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/alive.hpp>
 #include <tfpp/impl/base/opaque.hpp>
 
@@ -180,17 +181,18 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
   ProjectApplyResult apply_in_order(const TerraformProgram& program, const PathText& folder) const;
   /// @}
 
-  /// Internal. Returns the files that belong to no root.
-  [[nodiscard]] const detail::FolderContent& own_files() const { return own_.content(); }
-  /// Internal. Edits the files of each module; see `detail::Holder`.
-  void edit_modules(detail::ModuleEdit edit);
-  /// Internal. Describes all files; see `detail::Holder`.
-  void present(detail::HeldFiles& files) const;
-  /// Internal: see `detail::Holder`.
-  const detail::Memo& stamp(detail::Stamp& state) const;
-
  private:
+  friend struct detail::Access;
   friend Project conform(const Project& project, const Schemas& schemas);
+
+  /// Returns the files that belong to no root.
+  [[nodiscard]] const detail::FolderContent& own_files() const { return own_.content(); }
+  /// Edits the files of each module; see `detail::Holder`.
+  void edit_modules(detail::ModuleEdit edit);
+  /// Describes all files; see `detail::Holder`.
+  void present(detail::HeldFiles& files) const;
+  /// See `detail::Holder`.
+  const detail::Memo& stamp(detail::Stamp& state) const;
 
   void add_folder(const Root& root);
   void add_folder(const LocalModule& module);
@@ -274,7 +276,7 @@ Plan plan_alone(const FolderContent& folder, const OfflineOptions& options);
 template <class Derived>
 [[nodiscard]] Diagnostics check(const ProjectFolder<Derived>& folder,
                                 const CheckOptions& options = {}) {
-  return detail::check_alone(folder.content(), options);
+  return detail::check_alone(detail::Access::content(folder), options);
 }
 
 /// Returns the changes that turn the root or local module `before` into `after`. It compares their
@@ -288,7 +290,8 @@ template <class Derived>
 [[nodiscard]] Difference diff(const ProjectFolder<Derived>& before,
                               const ProjectFolder<Derived>& after,
                               const DiffOptions& options = {}) {
-  return detail::diff_folders(before.content(), after.content(), options);
+  return detail::diff_folders(detail::Access::content(before), detail::Access::content(after),
+                              options);
 }
 
 /// Plans a `Root` or a `LocalModule` by itself, and fails like the overload for a project. The
@@ -296,7 +299,7 @@ template <class Derived>
 template <class Derived>
 [[nodiscard]] Plan plan_offline(const ProjectFolder<Derived>& folder,
                                 const OfflineOptions& options = {}) {
-  return detail::plan_alone(folder.content(), options);
+  return detail::plan_alone(detail::Access::content(folder), options);
 }
 
 }  // namespace tfpp

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
-// The schema of `terraform.io/builtin/terraform`. Include <tfpp/schema.hpp> to use it.
+// The schema of `terraform.io/builtin/terraform`.
 #pragma once
 
 #include <tfpp/api/grammar/feature_versions.hpp>
 #include <tfpp/api/schema/schemas.hpp>
 #include <tfpp/write_options.hpp>
 
-namespace tfpp {
+namespace tfpp::detail {
 
 /// Returns the schema of the provider that is built into Terraform. `check` always uses it.
 ///
@@ -16,7 +16,7 @@ namespace tfpp {
 /// @see https://developer.hashicorp.com/terraform/language/resources/terraform-data
 [[nodiscard]] const ProviderSchema& built_in_schema(const Target& target = {});
 
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/files/schema/built_in.ipp>

@@ -2,6 +2,7 @@
 // Views of the parts of a schema. Include <tfpp/schema.hpp> to use them.
 #pragma once
 
+#include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/files/schema/image.hpp>
 
 #include <cstddef>
@@ -28,7 +29,7 @@ class SchemaRange {
     using difference_type = std::ptrdiff_t;
 
     Iterator() = default;
-    /// Internal. Points to the child `index` of `parent`.
+    /// @private Points to the child `index` of `parent`.
     Iterator(detail::SchemaRecord parent, std::size_t index) noexcept
         : parent_(parent), index_(index) {}
 
@@ -46,7 +47,7 @@ class SchemaRange {
   };
 
   SchemaRange() = default;
-  /// Internal. Views the children of a type record, starting at `first`.
+  /// @private Views the children of a type record, starting at `first`.
   explicit SchemaRange(detail::SchemaRecord parent, std::size_t first = 0) noexcept
       : parent_(parent), first_(first) {}
 
@@ -79,7 +80,7 @@ class SchemaType {
 
   /// Creates the type `any`.
   SchemaType() = default;
-  /// Internal.
+  /// @private
   explicit SchemaType(detail::SchemaRecord record) noexcept : record_(record) {}
 
   /// Returns the outermost kind: `list` for a list of strings.
@@ -109,10 +110,11 @@ class SchemaType {
   /// Like `text`, but omits the attributes of objects: `list(object)`.
   [[nodiscard]] std::string brief_text() const;
 
-  /// Internal.
+ private:
+  friend struct detail::Access;
+
   [[nodiscard]] detail::SchemaRecord record() const noexcept { return record_; }
 
- private:
   void append_to(std::string& out, bool is_brief) const;
 
   detail::SchemaRecord record_{};
@@ -145,7 +147,7 @@ class SchemaItem {
  public:
   /// Creates an absent item.
   SchemaItem() = default;
-  /// Internal.
+  /// @private
   explicit SchemaItem(Record record) noexcept : record_(record) {}
 
   /// Returns false if the item is absent, as after a failed lookup.
@@ -224,12 +226,10 @@ class SchemaItem {
   /// Each string is empty unless the provider supplies it.
   /// @{
 
-  /// Returns the provider's documentation of this item; see `is_markdown`.
+  /// Returns the provider's documentation of this item, as plain text or Markdown.
   [[nodiscard]] std::string_view description() const noexcept {
     return notes().child(Record::description).text();
   }
-  /// Returns whether the description is Markdown rather than plain text.
-  [[nodiscard]] bool is_markdown() const noexcept { return has(Record::markdown); }
   /// Returns the provider's advice to users of a deprecated item.
   [[nodiscard]] std::string_view deprecation_message() const noexcept {
     return notes().child(Record::deprecation).text();
@@ -247,11 +247,13 @@ class SchemaItem {
 
   /// Returns the parameters in order. Only the last can be variadic.
   [[nodiscard]] SchemaRange<SchemaItem> parameters() const noexcept {
-    return is_function() ? SchemaRange<SchemaItem>(type().record(), 1) : SchemaRange<SchemaItem>();
+    return is_function() ? SchemaRange<SchemaItem>(detail::Access::record(type()), 1)
+                         : SchemaRange<SchemaItem>();
   }
   /// Returns the type of the result, or `any` if this is not a function.
   [[nodiscard]] SchemaType return_type() const noexcept {
-    return is_function() ? SchemaItem(type().record().child(0)).type() : SchemaType();
+    return is_function() ? SchemaItem(detail::Access::record(type()).child(0)).type()
+                         : SchemaType();
   }
   /// Returns whether a parameter takes all remaining arguments.
   [[nodiscard]] bool is_variadic() const noexcept { return has(Record::variadic); }

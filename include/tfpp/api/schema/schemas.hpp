@@ -5,6 +5,7 @@
 #include <tfpp/api/base/path_text.hpp>
 #include <tfpp/api/schema/item.hpp>
 #include <tfpp/api/schema/kind.hpp>
+#include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/alive.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/shared.hpp>
@@ -24,7 +25,7 @@ namespace tfpp {
 /// @see https://developer.hashicorp.com/terraform/cli/commands/providers/schema
 class ProviderSchema {
  public:
-  /// Internal. `storage` owns the image that contains `root`.
+  /// @private `storage` owns the image that contains `root`.
   ProviderSchema(detail::Shared<void> storage, SchemaItem root)
       : storage_(std::move(storage)), root_(root), version_(root.summary()) {}
 
@@ -50,11 +51,14 @@ class ProviderSchema {
     return root_[detail::row_of(kind).property][name];
   }
 
-  /// Internal. Returns the type record that contains all schemas.
-  [[nodiscard]] detail::SchemaRecord record() const noexcept { return root_.type().record(); }
-
  private:
+  friend struct detail::Access;
   friend class Schemas;
+
+  /// Returns the type record that contains all schemas.
+  [[nodiscard]] detail::SchemaRecord record() const noexcept {
+    return detail::Access::record(root_.type());
+  }
 
   detail::Shared<void> storage_;
   SchemaItem root_;

@@ -4,6 +4,7 @@
 // The syntax tree of an expression, and the builder that the parser uses to fill it.
 
 #include <tfpp/api/syntax/precedence.hpp>
+#include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/base/utf8.hpp>
@@ -172,7 +173,7 @@ class SyntaxNode {
   class Iterator {
    public:
     constexpr Iterator() noexcept = default;
-    /// Internal. Points to the node `index` of `tree`.
+    /// @private Points to the node `index` of `tree`.
     constexpr Iterator(const SyntaxTree* tree, detail::SyntaxIndex index) noexcept
         : tree_(tree), index_(index) {}
     constexpr SyntaxNode operator*() const noexcept { return {*tree_, index_}; }
@@ -186,7 +187,7 @@ class SyntaxNode {
     detail::SyntaxIndex index_ = detail::no_node;
   };
 
-  /// Internal. Views the node `index` of `tree`.
+  /// @private Views the node `index` of `tree`.
   constexpr SyntaxNode(const SyntaxTree& tree, detail::SyntaxIndex index) noexcept
       : tree_(&tree), index_(index) {}
 
@@ -228,14 +229,17 @@ class SyntaxNode {
   [[nodiscard]] constexpr std::uint8_t flags() const noexcept {
     return static_cast<std::uint8_t>(data().flags & ~(detail::enclosed | detail::was_dotted));
   }
-  /// Internal. Returns whether the parser set `flag`.
-  [[nodiscard]] constexpr bool has(detail::SyntaxFlags flag) const noexcept {
-    return (data().flags & flag) != 0;
-  }
   /// Identifies the node within its tree.
   [[nodiscard]] constexpr detail::SyntaxIndex index() const noexcept { return index_; }
 
  private:
+  friend struct detail::Access;
+
+  /// Returns whether the parser set `flag`.
+  [[nodiscard]] constexpr bool has(detail::SyntaxFlags flag) const noexcept {
+    return (data().flags & flag) != 0;
+  }
+
   [[nodiscard]] constexpr const detail::SyntaxNodeData& data() const noexcept;
 
   const SyntaxTree* tree_;

@@ -4,6 +4,7 @@
 #include <tfpp/api/terraform/error.hpp>
 #include <tfpp/api/terraform/options.hpp>
 #include <tfpp/api/terraform/results.hpp>
+#include <tfpp/impl/base/access.hpp>
 
 #include <filesystem>
 #include <optional>
@@ -85,15 +86,17 @@ class TerraformProgram {
     return run_with_scratch(arguments, directory, options, {});
   }
 
-  /// Internal: like `run`. If this process dies first, the `scratch` directories are removed.
-  CommandOutput run_with_scratch(const std::vector<std::string>& arguments,
-                                 const std::filesystem::path& directory, const RunOptions& options,
-                                 std::vector<std::filesystem::path> scratch) const;
-
   /// Returns a name such as `terraform plan`, for messages.
   [[nodiscard]] std::string name_of(std::string_view command) const;
 
  private:
+  friend struct detail::Access;
+
+  /// Like `run`. If this process dies first, the `scratch` directories are removed.
+  CommandOutput run_with_scratch(const std::vector<std::string>& arguments,
+                                 const std::filesystem::path& directory, const RunOptions& options,
+                                 std::vector<std::filesystem::path> scratch) const;
+
   static void report(const RunOptions& options, std::string_view line, bool is_error_stream);
 
   [[noreturn]] static void fail_stopped(const std::string& command, const RunOptions& options,

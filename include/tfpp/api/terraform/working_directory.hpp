@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/api/terraform/program.hpp>
+#include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/opaque.hpp>
 #include <tfpp/save.hpp>
 #include <tfpp/schema.hpp>
@@ -44,11 +45,6 @@ class WorkingDirectory {
   /// Prepares to run `program`, without starting it.
   /// @param path an existing directory
   WorkingDirectory(TerraformProgram program, const std::filesystem::path& path);
-
-  /// Internal: a directory of tfpp's own. It does not inherit the settings of Terraform, and is
-  /// removed if this process dies during a command.
-  static WorkingDirectory in_scratch(TerraformProgram program, const TemporaryDirectory& scratch,
-                                     const std::string& below = {});
 
   /// Returns the Terraform or OpenTofu that the commands run.
   [[nodiscard]] const TerraformProgram& program() const noexcept TFPP_LIFETIMEBOUND {
@@ -106,11 +102,6 @@ class WorkingDirectory {
   /// @throws Error if `variables` contains an expression.
   [[nodiscard]] Plan plan(const PlanOptions& options = {}) const;
 
-  /// Reads a plan that was saved with `PlanOptions::out`: `directory.show_plan("tfplan")`.
-  /// @throws TerraformError (`rejected`) if Terraform cannot read the file.
-  [[nodiscard]] Plan show_plan(const std::filesystem::path& file,
-                               const RunOptions& options = {}) const;
-
   /// Runs `terraform apply` without asking for approval.
   ///
   ///     std::cout << directory.apply();    // 1 added, 0 changed, 0 destroyed
@@ -147,6 +138,13 @@ class WorkingDirectory {
   FormatResult fmt(const FormatOptions& options = {}) const;
 
  private:
+  friend struct detail::Access;
+
+  /// Uses a directory of tfpp's own. It does not inherit the settings of Terraform, and is
+  /// removed if this process dies during a command.
+  WorkingDirectory(TerraformProgram program, const TemporaryDirectory& scratch,
+                   const std::string& below);
+
   /// Runs any command. `scratch`, unless empty, holds its temporary files.
   [[nodiscard]] CommandOutput call(const std::vector<std::string>& arguments,
                                    const RunOptions& options,

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/api/testing/matchers.hpp>
+#include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/document/view/path.hpp>
 
 #include <cstddef>
@@ -40,13 +41,14 @@ class Expectation {
   /// Returns why the path or the matcher is invalid, or an empty string if both are valid.
   [[nodiscard]] const std::string& error() const noexcept TFPP_LIFETIMEBOUND { return error_; }
 
-  /// Internal: adds the mismatches in `block` to `record`.
-  void match(const detail::TestedValue& block, detail::MatchRecord& record) const;
-  /// Internal: returns why it cannot apply to a block of this shape.
-  [[nodiscard]] detail::Unfit misfit(detail::Shape block) const;
-
  private:
+  friend struct detail::Access;
   friend struct detail::GuardCheck;
+
+  /// Adds the mismatches in `block` to `record`.
+  void match(const detail::TestedValue& block, detail::MatchRecord& record) const;
+  /// Returns why it cannot apply to a block of this shape.
+  [[nodiscard]] detail::Unfit misfit(detail::Shape block) const;
 
   void follow(const detail::TestedValue& from, std::size_t step, detail::MatchRecord& record) const;
   /// Returns whether it has recorded the outcome, because the steps spell a key with dots.

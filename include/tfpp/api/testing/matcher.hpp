@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/shared.hpp>
 #include <tfpp/type.hpp>
 #include <tfpp/value.hpp>
@@ -84,28 +85,30 @@ class Matcher {
   Matcher& operator=(Matcher&& other) noexcept;
   ~Matcher();
 
-  /// Internal: wraps an implementation.
+  /// @private Wraps an implementation.
   explicit Matcher(detail::Shared<detail::MatcherRule> rule) : rule_(std::move(rule)) {}
-  /// Internal: returns a matcher that always fails with `error`.
-  static Matcher invalid(std::string error);
 
   /// Returns why the matcher is invalid (a malformed pattern, for example), or an empty string.
   [[nodiscard]] const std::string& error() const noexcept TFPP_LIFETIMEBOUND { return error_; }
   /// Describes the expected value for failure messages.
   [[nodiscard]] std::string description() const;
 
-  /// Internal: adds the mismatches at `place` to `record`.
-  void match(const detail::TestedValue& place, detail::MatchRecord& record) const;
-  /// Internal: returns the implementation. It is null in a matcher made by `invalid`.
-  [[nodiscard]] const detail::MatcherRule* rule() const noexcept;
-  /// Internal: returns the kind of value that it asks about.
-  [[nodiscard]] detail::Wanted wanted() const;
-  /// Internal: returns why no value of this shape can be tested with it.
-  [[nodiscard]] detail::Unfit misfit(const detail::Shape& shape) const;
-  /// Internal: marks this matcher as invalid if `part` is invalid.
-  Matcher& inherit_error(const Matcher& part) TFPP_LIFETIMEBOUND;
-
  private:
+  friend struct detail::Access;
+
+  /// Adds the mismatches at `place` to `record`.
+  void match(const detail::TestedValue& place, detail::MatchRecord& record) const;
+  /// Returns the implementation. It is null in a matcher that is invalid.
+  [[nodiscard]] const detail::MatcherRule* rule() const noexcept;
+  /// Returns the kind of value that it asks about.
+  [[nodiscard]] detail::Wanted wanted() const;
+  /// Returns why no value of this shape can be tested with it.
+  [[nodiscard]] detail::Unfit misfit(const detail::Shape& shape) const;
+  /// Marks this matcher as invalid if `part` is invalid.
+  Matcher& inherit_error(const Matcher& part) TFPP_LIFETIMEBOUND;
+  /// Creates a matcher that always fails with `error`.
+  Matcher(std::nullptr_t /*rule*/, std::string error) : error_(std::move(error)) {}
+
   static Matcher of_value(const ValueView& value);
   template <std::same_as<Expectation> T>
   static Matcher of_value(const T& /*expectation*/) {
@@ -132,6 +135,15 @@ struct MemberMatcher {
 };
 
 }  // namespace testing
+
+namespace detail {
+
+/// Returns a matcher that always fails with `error`.
+inline testing::Matcher invalid_matcher(std::string error) {
+  return Access::make<testing::Matcher>(nullptr, std::move(error));
+}
+
+}  // namespace detail
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -4,6 +4,7 @@
 #include <tfpp/access.hpp>
 #include <tfpp/api/testing/expectation.hpp>
 #include <tfpp/blocks/resource.hpp>
+#include <tfpp/impl/base/access.hpp>
 
 #include <concepts>
 #include <string>
@@ -46,39 +47,41 @@ class Selector {
     (out.conditions_.push_back(expected), ...);
     return out;
   }
-  /// Internal: returns the arguments of `where`.
-  [[nodiscard]] const std::vector<Expectation>& conditions() const noexcept TFPP_LIFETIMEBOUND {
-    return conditions_;
-  }
-  /// Internal: returns the argument of `having`, or an empty string.
-  [[nodiscard]] const std::string& attribute() const noexcept TFPP_LIFETIMEBOUND {
-    return attribute_;
-  }
 
   /// Describes the selection for messages: `resource "aws_subnet"`.
   [[nodiscard]] std::string description() const;
 
-  /// Internal: returns the patterns for the labels.
+ private:
+  friend struct detail::Access;
+
+  /// Returns the arguments of `where`.
+  [[nodiscard]] const std::vector<Expectation>& conditions() const noexcept TFPP_LIFETIMEBOUND {
+    return conditions_;
+  }
+  /// Returns the argument of `having`, or an empty string.
+  [[nodiscard]] const std::string& attribute() const noexcept TFPP_LIFETIMEBOUND {
+    return attribute_;
+  }
+  /// Returns the patterns for the labels.
   [[nodiscard]] const std::vector<std::string>& parts() const noexcept TFPP_LIFETIMEBOUND {
     return parts_;
   }
-  /// Internal: returns whether it selects a block of its type with these labels.
+  /// Returns whether it selects a block of its type with these labels.
   [[nodiscard]] bool selects(const std::vector<std::string_view>& labels) const;
-  /// Internal: returns whether it selects a resource or module call. `kind` is a resource's type.
+  /// Returns whether it selects a resource or module call. `kind` is a resource's type.
   [[nodiscard]] bool selects(std::string_view block_type, std::string_view kind,
                              std::string_view name) const;
-  /// Internal: returns whether it selects in called modules too.
+  /// Returns whether it selects in called modules too.
   [[nodiscard]] bool enters_modules() const noexcept {
     return type_ == "resource" || type_ == "data" || type_ == "ephemeral" || type_ == "action";
   }
-  /// Internal: returns the block type, such as `resource`.
+  /// Returns the block type, such as `resource`.
   [[nodiscard]] const std::string& block_type() const noexcept TFPP_LIFETIMEBOUND { return type_; }
-  /// Internal: returns why it can never select anything, or an empty string.
+  /// Returns why it can never select anything, or an empty string.
   [[nodiscard]] std::string problem() const;
-  /// Internal: returns the name without its address prefix.
+  /// Returns the name without its address prefix.
   [[nodiscard]] std::string wanted() const;
 
- private:
   std::string type_;
   std::string noun_;
   std::string name_;

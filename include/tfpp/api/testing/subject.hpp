@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/api/testing/verdict.hpp>
+#include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/shared.hpp>
 #include <tfpp/impl/document/model/holder.hpp>
 #include <tfpp/load_directory.hpp>
@@ -45,8 +46,8 @@ class Subject {
   template <detail::Holder H>
   Subject(const H& holder)
       : Subject(
-            Held(), [&](detail::Stamp& state) { return &holder.stamp(state); },
-            [&](detail::HeldFiles& files) { holder.present(files); }) {}
+            Held(), [&](detail::Stamp& state) { return &detail::Access::stamp(holder, state); },
+            [&](detail::HeldFiles& files) { detail::Access::present(holder, files); }) {}
   /// A string is ambiguous: pass `load(text)` or `std::filesystem::path(text)`.
   template <detail::TextLike Text>
   Subject(const Text& text) = delete;
@@ -64,12 +65,6 @@ class Subject {
   /// blocks of all folders under test.
   [[nodiscard]] const Document& document() const noexcept { return *document_; }
 
-  /// Internal: returns the directory, or null if the subject is a document or a file.
-  [[nodiscard]] const LoadedDirectory* directory() const noexcept { return directory_; }
-
-  /// Internal: returns the files of a project, root or local module, or null.
-  [[nodiscard]] const detail::HeldSubject* held() const noexcept { return held_; }
-
   /// Calls `visitor` with the underlying `Document`, `Loaded` or `LoadedDirectory`.
   template <class Visitor>
   auto visit(const Visitor& visitor) const {
@@ -78,7 +73,13 @@ class Subject {
   }
 
  private:
+  friend struct detail::Access;
   friend class detail::SubjectSearch;
+
+  /// Returns the directory, or null if the subject is a document or a file.
+  [[nodiscard]] const LoadedDirectory* directory() const noexcept { return directory_; }
+  /// Returns the files of a project, root or local module, or null.
+  [[nodiscard]] const detail::HeldSubject* held() const noexcept { return held_; }
 
   struct OnDisk {};
   Subject(OnDisk tag, const PathText& name);

@@ -12,17 +12,17 @@
 #include <type_traits>
 #include <utility>
 
-/// Internal. The remedy for an optional argument in braces.
+/// @private The remedy for an optional argument in braces.
 #define TFPP_USE_SETTER                                                                      \
   "this argument is optional; pass each optional one to its setter: Class(...).name(x), or " \
   "replace the braces of a block with [](auto& it) { it.required(x).name(y); }"
-/// Internal. The remedy for designators where a typed argument or nested block is expected.
+/// @private The remedy for designators where a typed argument or nested block is expected.
 #define TFPP_NOT_IN_BRACES                                                                  \
   "only required arguments go in braces; pass the nested class, or [](auto& it) { "         \
   "it.name(x); }; for a map, write {{key, value}}, or Object{{key, value}} inside a list; " \
   "call an attribute: a.id()"
 
-/// Internal. `TFPP_REMEDY` and `TFPP_REFUSED` enclose a declaration as `TFPP_MISTAKE` does, without
+/// @private `TFPP_REMEDY` and `TFPP_REFUSED` enclose a declaration as `TFPP_MISTAKE` does, without
 /// g++'s notes about the macro.
 ///
 /// `TFPP_NAMED_REMEDY` and `TFPP_REFUSED_BY` enclose a constructor whose error must name the class.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/api/view/value_reader.hpp>
+#include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/document/model/body_store.hpp>
 #include <tfpp/impl/document/view/typed_copy.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
@@ -59,7 +60,7 @@ struct ArgumentView {
 class BlockView : public detail::bases::BlockViewBase {
  public:
   BlockView() = default;
-  /// Internal. Views a stored block. Without an `owner`, the view is valid until the tape changes.
+  /// @private Views a stored block. Without an `owner`, the view is valid until the tape changes.
   explicit BlockView(detail::BlockRef block, const detail::TapeShare& owner = {}) noexcept
       : node_(block), items_(block.items()), row_(&block.row()), owner_(owner) {}
   /// Views a block or body that is not part of a document.
@@ -159,16 +160,19 @@ class BlockView : public detail::bases::BlockViewBase {
     return detail::RequiredEquality<A>::type::of_views(a, b);
   }
 
-  /// Internal. Returns an untyped copy of the block.
+ private:
+  friend struct detail::Access;
+
+  /// Returns an untyped copy of the block.
   [[nodiscard]] detail::BodyStore store() const;
-  /// Internal. Returns the block, or a null cursor if the view has no block head. A standalone
+  /// Returns the block, or a null cursor if the view has no block head. A standalone
   /// block grows in place, so read its items through `items`.
   [[nodiscard]] detail::BlockRef node() const noexcept { return node_.as_block(); }
-  /// Internal. Returns the items. An object viewed as a block has none.
+  /// Returns the items. An object viewed as a block has none.
   [[nodiscard]] detail::Items items() const noexcept { return items_; }
-  /// Internal. Returns what keeps the block alive.
+  /// Returns what keeps the block alive.
   [[nodiscard]] const detail::TapeShare& owner() const noexcept { return owner_; }
-  /// Internal. Calls `f` with the name and the value of each argument.
+  /// Calls `f` with the name and the value of each argument.
   template <class F>
   void for_each_argument(const F& f) const {
     for (const detail::ArgumentRef argument : items_.arguments())
@@ -179,7 +183,6 @@ class BlockView : public detail::bases::BlockViewBase {
     });
   }
 
- private:
   /// Views an object, or a list of objects, as a block whose arguments are the members.
   BlockView(detail::ValueRef value, std::string_view name, const BlockView& parent);
 
@@ -227,7 +230,7 @@ BlockView BodyStore::view() const noexcept {
 template <Included>
 ValueReader BodyStore::get(std::string_view name) const {
   tape().lend();
-  const ArgumentRef argument = storage().argument(Name(name).key());
+  const ArgumentRef argument = storage().argument(Access::key(Name(name)));
   if (!argument) return {};
   return {argument.value(), {node(), argument.name(), argument.reading(), false, tape().share()}};
 }
@@ -247,6 +250,12 @@ std::vector<BlockView> BodyStore::blocks(std::string_view type) const {
   alive_.check();
   return view().blocks(type);
 }
+
+}  // namespace detail
+
+namespace detail {
+
+inline BlockRef node_of(const BlockView& block) noexcept { return Access::node(block); }
 
 }  // namespace detail
 }  // namespace tfpp

@@ -3,6 +3,7 @@
 
 #include <tfpp/api/expr/compare.hpp>
 #include <tfpp/api/grammar/type_keywords.hpp>
+#include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/text_stream.hpp>
 #include <tfpp/impl/document/expr/value_from.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
@@ -96,7 +97,7 @@ class ValueReader {
   class Iterator;
 
   ValueReader() = default;
-  /// Internal. Views the value at `node`.
+  /// @private Views the value at `node`.
   // NOLINTNEXTLINE(modernize-pass-by-value): moving a view copies it.
   ValueReader(detail::ValueRef node, const detail::ValuePlace& place) noexcept
       : node_(node), place_(place) {}
@@ -247,10 +248,6 @@ class ValueReader {
     if (!value.exists()) return sink.null();
     emit_stored(sink, value.node_.id());
   }
-  /// Internal. Emits the value whose cursor has this `id`.
-  static void emit_stored(ValueSink& sink, const void* id) {
-    detail::StoredValue::emit_stored(sink, id);
-  }
 
   /// @cond
   // Both operands need a conversion, so that a program's own operators are preferred.
@@ -266,15 +263,22 @@ class ValueReader {
     return detail::write_text(stream, value ? value.json() : std::string());
   }
 
-  /// Internal. Returns the cursor, which is null if the value is absent.
-  [[nodiscard]] detail::ValueRef node() const noexcept { return node_; }
-  /// Internal. Returns the block and argument that contain the value.
-  [[nodiscard]] const detail::ValuePlace& place() const noexcept { return place_; }
   /// Reports a value that cannot be used.
   /// @throws Error always. Its message is the location of this value, followed by `parts`.
   [[noreturn]] void fail(std::initializer_list<std::string_view> parts) const;
 
  private:
+  friend struct detail::Access;
+
+  /// Returns the cursor, which is null if the value is absent.
+  [[nodiscard]] detail::ValueRef node() const noexcept { return node_; }
+  /// Returns the block and argument that contain the value.
+  [[nodiscard]] const detail::ValuePlace& place() const noexcept { return place_; }
+  /// Emits the value whose cursor has this `id`.
+  static void emit_stored(ValueSink& sink, const void* id) {
+    detail::Access::emitter<detail::StoredValue>()(sink, id);
+  }
+
   /// Returns `node()`, or throws if the value is absent.
   [[nodiscard]] detail::ValueRef existing() const;
 
@@ -343,13 +347,18 @@ class ValueReader::Iterator {
 
 namespace detail {
 
+inline ValueRef node_of(const ValueReader& value) noexcept { return Access::node(value); }
+inline const ValuePlace& place_of(const ValueReader& value) noexcept {
+  return Access::place(value);
+}
+
 /// Calls `f(const ObjectMember&)` for the members of an object. Unlike `members`, allocates
 /// nothing.
 template <class F>
 void for_each_object_member(const ValueReader& object, const F& f) {
   if (!object) return;
-  for (const auto [key, value] : object.node().members())
-    f(ObjectMember{key.text(), {key, object.place()}, {value, object.place()}});
+  for (const auto [key, value] : node_of(object).members())
+    f(ObjectMember{key.text(), {key, place_of(object)}, {value, place_of(object)}});
 }
 
 }  // namespace detail

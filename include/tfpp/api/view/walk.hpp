@@ -12,7 +12,7 @@
 #include <vector>
 
 /// What a visitor of values gets: each value, with its path and enclosing blocks.
-namespace tfpp {
+namespace tfpp::detail {
 
 /// A value and its position, as passed to a visitor. `block` and `value` may be kept; the path and
 /// the spans are valid only during the call.
@@ -37,16 +37,13 @@ struct ExpressionPosition {
   Expr expression;
 };
 
-namespace detail {
-
 /// Returns the role of the value at `position`. Only strings and expressions can be more than data.
 TextRole role_at(const ValuePosition& position) noexcept;
 
 /// Returns the expression at `position`, or `nullopt` for plain data and for syntax errors.
 std::optional<Expr> expression_at(const ValuePosition& position);
 
-}  // namespace detail
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/document/view/walk.ipp>

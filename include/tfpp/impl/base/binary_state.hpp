@@ -20,12 +20,12 @@ struct BinaryState {
 // A version script that hides a namespace must hide this and the tables together.
 namespace grammar {
 
-/// Internal. The number of loops that this thread is currently building.
+/// The number of loops that this thread is currently building.
 TFPP_VISIBLE inline constinit thread_local std::size_t open_loops = 0;
-/// Internal. The iterator of the `dynamic` block whose content this thread is building.
+/// The iterator of the `dynamic` block whose content this thread is building.
 TFPP_VISIBLE inline constinit thread_local const detail::OpenIterator* innermost_iterator = nullptr;
 
-/// Internal. Each row of the grammar points to this, so that every object file with the grammar
+/// Each row of the grammar points to this, so that every object file with the grammar
 /// defines this state too, and `--exclude-libs` hides both or neither.
 inline detail::BinaryState binary_state() noexcept { return {&open_loops, &innermost_iterator}; }
 

@@ -35,10 +35,10 @@ class BuiltLint {
     for (const ModuleFile& file : files) {
       file_ = file.name;
       document_ = &*file.document;
-      for (const BlockTree::Entry& entry : document_->tree().entries()) {
+      for (const BlockTree::Entry& entry : tree_of(*document_).entries()) {
         const BlockView block(block_of(*document_, entry));
         entry_ = entry;
-        block_ = block.node();
+        block_ = node_of(block);
         // A scope prefixes loaded blocks too.
         for (const auto [kind, address] : block_.notes())
           if (kind.text() == former_name_note) check_former_name(address.text());
@@ -55,14 +55,14 @@ class BuiltLint {
  private:
   void declare(const Document& document) {
     for (const BlockView& block : document.blocks()) {
-      auto local = block.items().arguments().begin();
-      for (const std::string& address : declared_by(block.node())) {
+      auto local = Access::items(block).arguments().begin();
+      for (const std::string& address : declared_by(node_of(block))) {
         const std::source_location own =
             block.row() == grammar::locals_block ? (*local++).where() : no_location;
-        declared_.emplace(address, is_known(own) ? to_text(own) : block_place(block.node()));
+        declared_.emplace(address, is_known(own) ? to_text(own) : block_place(node_of(block)));
         printed_.insert(address);
       }
-      for (const auto [written, other] : block.node().notes())
+      for (const auto [written, other] : node_of(block).notes())
         if (other.empty()) printed_.emplace(written.text());
     }
   }
@@ -111,10 +111,10 @@ class BuiltLint {
 
   /// Reports an iterator that hides one which the program has as an `Iterator`.
   void check_iterators(const ValuePosition& position, std::string_view name) {
-    const NodeRef hiding = iterators_.hiding(position.value.node(), name);
+    const NodeRef hiding = iterators_.hiding(node_of(position.value), name);
     if (!hiding) return;
     const std::source_location where = hiding.as_block() ? hiding.as_block().where() : no_location;
-    report(rules::shadowed_iterator, position.value.node(), position.path,
+    report(rules::shadowed_iterator, node_of(position.value), position.path,
            {iterators_.is_each(name) ? "The block and a dynamic block in it both have the iterator "
                                      : "Two nested dynamic blocks have the iterator ",
             name, ", so this means the inner one",
@@ -128,7 +128,7 @@ class BuiltLint {
   }
 
   void check_value(const ValuePosition& position) {
-    const ValueRef value = position.value.node();
+    const ValueRef value = node_of(position.value);
     if (value.discards()) report_discarded(value, position.path);
     if (!holds_text(position.value)) return;
     const TextRole role = role_at(position);
@@ -173,7 +173,7 @@ class BuiltLint {
       has_literal = has_literal || is_number_or_bool(side);
     }
     if (has_each && has_literal)
-      report(rules::string_key_compared, position.value.node(), position.path,
+      report(rules::string_key_compared, node_of(position.value), position.path,
              {"for_each makes this a string, and a string never equals a number or a bool. Compare "
               "with a string, or convert with fn::tonumber or fn::tobool."});
   }
@@ -188,7 +188,7 @@ class BuiltLint {
       if (!is_number && key.kind() != SyntaxKind::text) continue;
       if (keys.insert(is_number ? number_as_string(key.text()) : std::string(key.text())).second)
         continue;
-      report(rules::repeated_key, position.value.node(), position.path,
+      report(rules::repeated_key, node_of(position.value), position.path,
              {"Terraform keeps only the last value of \"", key.text(), "\". Remove the others."},
              key.text());
     }
@@ -209,7 +209,7 @@ class BuiltLint {
 
   void check_references(const ValuePosition& position, TextRole role) {
     if (rivals_.empty()) return;
-    const ValueRef value = position.value.node();
+    const ValueRef value = node_of(position.value);
     for (const Reference& used : references_in(value.text(), role, position.local_names)) {
       const std::string address = used.address.text();
       if (!rivals_.contains(address) || !declared_.contains(address)) continue;
@@ -223,7 +223,7 @@ class BuiltLint {
   }
 
   void check_literal(const ValuePosition& position, std::string_view text) {
-    const ValuePlace& place = position.value.place();
+    const ValuePlace& place = place_of(position.value);
     // Prose may well name an object.
     if (!is_live(place.reading) || place.name == "error_message" ||
         position.path.ends_with("description"))
@@ -235,11 +235,11 @@ class BuiltLint {
       if (at != 0 && is_alphanumeric(text[at - 1])) continue;
       const std::string_view found = reference_at(text.substr(at));
       if (found.empty()) continue;
-      if (at == 0 && text == position.value.node().text() && declared_.contains(found) &&
+      if (at == 0 && text == node_of(position.value).text() && declared_.contains(found) &&
           traversal_shape(text).is_traversal &&
           text.find_first_of("-_", found.size()) != found.size())
         return;
-      return report(rules::streamed_reference, position.value.node(), position.path,
+      return report(rules::streamed_reference, node_of(position.value), position.path,
                     {"\"", found,
                      "\" is part of a literal string, so Terraform does not evaluate it. Build the "
                      "string with tmpl(...), not with << or to_native."},

@@ -138,7 +138,7 @@ class CheckDiagnostics {
     if (around.document != nullptr) out.file = DocumentAccess::source(*around.document).name;
     if (around.entry == BlockTree::none) return out;
     out.entry = around.entry + 1;
-    out.block = around.block().node();
+    out.block = node_of(around.block());
     if (problem.part.node != out.block) out.phase = phase_of(problem);
     return out;
   }
@@ -281,7 +281,7 @@ class CheckDiagnostics {
     if (around.document == nullptr) return true;
     if (const BlockView block = around.block()) {
       diagnostic.address = block.address();
-      diagnostic.path = path_within(block.node(), part.node);
+      diagnostic.path = path_within(node_of(block), part.node);
     }
     // Finding a line takes longer than the whole check. Without a file, an address is enough for a
     // note, which a right configuration may have too.
@@ -308,7 +308,7 @@ class CheckDiagnostics {
       block_ = block;
       paths_.clear();
       walk_block(block, [&](const ValuePosition& position) {
-        paths_.emplace(position.value.node(), position.path);
+        paths_.emplace(node_of(position.value), position.path);
       });
     }
     const auto found = paths_.find(node);

@@ -104,9 +104,9 @@ class DocumentCheck {
   [[nodiscard]] std::set<std::string> rendered_addresses() const {
     std::set<std::string> addresses;
     for (const BlockView& block : document_.blocks()) {
-      if (!is_rendered(block.node())) continue;
+      if (!is_rendered(node_of(block))) continue;
       addresses.insert(block.address());
-      for (std::string& address : declared_by(block.node())) addresses.insert(std::move(address));
+      for (std::string& address : declared_by(node_of(block))) addresses.insert(std::move(address));
     }
     return addresses;
   }

@@ -58,7 +58,7 @@ class ModuleCheck {
   void check_block(const BlockView& block) {
     for (RuleCheck* check : rules_.for_blocks()) check->on_block(block);
     const auto visit = [&](const ValuePosition& position) { check_value(position); };
-    if (rules_.for_values().empty()) return walk_expressions(block.node(), visit);
+    if (rules_.for_values().empty()) return walk_expressions(node_of(block), visit);
     for_each_value_in(block, visit);
   }
 
@@ -76,19 +76,19 @@ class ModuleCheck {
   /// Only OpenTofu evaluates the strings in a backend's settings.
   [[nodiscard]] bool is_backend_template(const ValuePosition& position) const {
     constexpr grammar::Reading reading = grammar::Reading::backend_argument;
-    return module_.is_for_opentofu() && position.value.place().reading == reading &&
+    return module_.is_for_opentofu() && place_of(position.value).reading == reading &&
            module_.has(grammar::expression_since(reading)) &&
-           role_of(position.value.node(), grammar::Reading::expression, position.is_key) ==
+           role_of(node_of(position.value), grammar::Reading::expression, position.is_key) ==
                TextRole::template_text;
   }
 
   /// Returns whether only other versions than the target evaluate a value.
   [[nodiscard]] bool is_literal_for_target(const ValuePosition& position) const {
     if (!module_.target()) return false;
-    const grammar::Reading reading = position.value.place().reading;
+    const grammar::Reading reading = place_of(position.value).reading;
     if (is_live(reading) && !module_.evaluates(reading)) return true;
     return !module_.has(grammar::import_id_expression_since) &&
-           position.value.place().role() == grammar::Role::import_id;
+           place_of(position.value).role() == grammar::Role::import_id;
   }
 
   void check_expression(const CheckedExpression& expression) {

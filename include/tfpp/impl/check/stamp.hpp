@@ -21,11 +21,11 @@ namespace tfpp::detail {
 class Stamp {
  public:
   void add(const Document& document) {
-    for (const Tape* tape : {&document.tape(), &document.header()}) {
+    for (const Tape* tape : {&tape_of(document), &header_of(document)}) {
       add(tape->cursor().id(), tape->size());
       shares_.push_back(tape->share());
     }
-    add(nullptr, document.tree().entries().size());
+    add(nullptr, tree_of(document).entries().size());
     add(DocumentAccess::loss(document));
     add(DocumentAccess::checkpoints(document));
   }

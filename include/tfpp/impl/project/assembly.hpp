@@ -42,7 +42,7 @@ inline std::vector<std::string> root_order(const std::vector<Root>& roots) {
   std::vector<std::vector<Digraph::Edge>> cycles;
   std::vector<std::pair<const FolderContent*, const FolderLink*>> edges;
   for (Digraph::Node node = 0; node < roots.size(); ++node) {
-    const FolderContent& root = roots[node].content();
+    const FolderContent& root = Access::content(roots[node]);
     for (const FolderLink& read : root.reads) {
       const auto other = nodes.find(read.path);
       if (other == nodes.end()) {
@@ -99,21 +99,22 @@ class Assembly {
         saved_in_(reader->folder()),
         handed_back_{own.handed_back} {
     std::map<std::string, const FolderContent*> folders;
-    for (const Root& root : roots) claim_folder(folders, root.content());
-    for (const LocalModule& module : modules) claim_folder(folders, module.content());
+    for (const Root& root : roots) claim_folder(folders, Access::content(root));
+    for (const LocalModule& module : modules) claim_folder(folders, Access::content(module));
     for (const LocalModule& module : modules) modules_.insert(module.path());
     for (const auto& folder : folders) handed_back_.folders.insert(folder.second->path);
     if (own.is_laid_over) hand_written_.emplace(reader, handed_back_);
     add_folder(own);
     for (const auto& [path, file] : files_) loose_.insert(path);
     for (const auto& [path, document] : documents_) loose_.insert(path);
-    for (const LocalModule& module : modules) add_folder(module.content());
-    for (const Root& root : roots) add_folder(root.content());
+    for (const LocalModule& module : modules) add_folder(Access::content(module));
+    for (const Root& root : roots) add_folder(Access::content(root));
     add_backends(roots);
-    for (const Root& root : roots) add_remote_states(root.content());
+    for (const Root& root : roots) add_remote_states(Access::content(root));
     add_requested_outputs(roots);
-    for (const LocalModule& module : modules) add_scope_moves(module.content(), own.moved_scopes);
-    for (const Root& root : roots) add_scope_moves(root.content(), own.moved_scopes);
+    for (const LocalModule& module : modules)
+      add_scope_moves(Access::content(module), own.moved_scopes);
+    for (const Root& root : roots) add_scope_moves(Access::content(root), own.moved_scopes);
   }
 
   /// Assembles a folder without those that it calls and reads.
@@ -279,7 +280,7 @@ class Assembly {
   void add_backends(const std::vector<Root>& roots) {
     backends_.reserve(roots.size());
     for (const Root& root : roots) {
-      const FolderContent& whole = completed_.emplace_back(with_all_files(root.content()));
+      const FolderContent& whole = completed_.emplace_back(with_all_files(Access::content(root)));
       roots_.emplace(root.path(), &backends_.emplace_back(whole, target_));
     }
   }
@@ -350,7 +351,7 @@ class Assembly {
     // For each root that is read, its own files and then the requested outputs.
     std::map<std::string_view, std::vector<Document>> declared;
     for (const Root& reader : roots) {
-      for (const auto& [path, output] : reader.content().requests) {
+      for (const auto& [path, output] : Access::content(reader).requests) {
         const auto [documents, is_new] = declared.try_emplace(path);
         if (is_new)
           (documents->second = configuration_of(roots_.at(path)->root(), target_)).emplace_back();
@@ -367,9 +368,9 @@ class Assembly {
     for (const Document& document : documents) {
       const BlockView existing = document.find(joined({"output.", output.label(0)}));
       if (!existing) continue;
-      if (equal_bodies(existing.store(), output, /*with_comments=*/false)) return true;
+      if (equal_bodies(Access::store(existing), output, /*with_comments=*/false)) return true;
       fail({"the root ", root, " would have two different outputs named ", output.label(0),
-            ", created at ", block_place(existing.node()), " and at ",
+            ", created at ", block_place(node_of(existing)), " and at ",
             block_place(store_of(output).node()), "; rename one of them"});
     }
     return false;

@@ -48,7 +48,7 @@ inline bool is_state(std::string_view name, const std::string& path) {
            is_state_text(read_start(path, error));
   }
   if (system::type_of(path) == system::FileType::directory)
-    return name == grammar::local_workspaces.fallback;
+    return name == local_workspaces.fallback;
   for (const std::string_view suffix : {".tfstate", ".backup", ".tfstate.lock.info"})
     if (name.ends_with(suffix)) return true;
   const std::string text = copied_text(path);

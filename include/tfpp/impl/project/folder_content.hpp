@@ -97,7 +97,7 @@ inline const Document* find_document(const FolderContent& folder, std::string_vi
   const auto found = folder.documents.find(name);
   if (found == folder.documents.end()) return nullptr;
   const Document& document = found->second;
-  const bool is_blank = document.tape().items().empty() && document.header().items().empty();
+  const bool is_blank = tape_of(document).items().empty() && header_of(document).items().empty();
   return is_blank && folder.withdrawn.contains(name) ? nullptr : &document;
 }
 

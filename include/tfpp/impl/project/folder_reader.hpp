@@ -23,7 +23,7 @@ namespace tfpp::detail {
 
 /// Returns whether a path is named like a file for `-backend-config`.
 inline bool is_backend_file(std::string_view path) {
-  for (std::string_view rest = grammar::backend_file_names; !rest.empty();)
+  for (std::string_view rest = backend_file_names; !rest.empty();)
     if (matches_glob(grammar::take_word(rest), path)) return true;
   return false;
 }
@@ -33,7 +33,7 @@ inline bool has_local_state(const std::string& directory) {
   const auto has = [&](std::string_view name) {
     return system::type_of(joined({directory, "/", name})) != system::FileType::missing;
   };
-  return has(grammar::default_state_file) || has(grammar::local_workspaces.fallback);
+  return has(default_state_file) || has(local_workspaces.fallback);
 }
 
 /// Reads the files of a project's folder, each at most once. Paths are relative to the folder.

@@ -115,8 +115,8 @@ TFPP_INLINE Root& Root::test(std::string_view name, TestFile tests) TFPP_LIFETIM
 }
 
 TFPP_INLINE Expr Root::read(const Root& other, const std::source_location& where) {
-  own_content().reads.push_back({other.content().path, where});
-  return data(grammar::remote_state_type, detail::remote_state_name(other.path())).attr("outputs");
+  own_content().reads.push_back({detail::Access::content(other).path, where});
+  return data(detail::remote_state_type, detail::remote_state_name(other.path())).attr("outputs");
 }
 
 TFPP_INLINE Expr Root::read(const Root& other, const Output& output,

@@ -54,7 +54,7 @@ class LoneFolder {
     std::set<std::string_view> done;
     for (const FolderLink& read : folder.reads) {
       if (!done.insert(read.path).second) continue;
-      states.add(Data(grammar::remote_state_type, remote_state_name(read.path), read.where)
+      states.add(Data(remote_state_type, remote_state_name(read.path), read.where)
                      .set("backend", "local", read.where));
     }
     if (!states.empty())

@@ -66,9 +66,9 @@ TFPP_INLINE Project& Project::hand_back(std::string_view path) TFPP_LIFETIMEBOUN
 }
 
 TFPP_INLINE void Project::locate(detail::FolderContent& folder) const {
-  folder.handed_back = own_.content().handed_back;
-  folder.saved_in = own_.content().saved_in;
-  folder.is_laid_over = own_.content().is_laid_over;
+  folder.handed_back = detail::Access::content(own_).handed_back;
+  folder.saved_in = detail::Access::content(own_).saved_in;
+  folder.is_laid_over = detail::Access::content(own_).is_laid_over;
 }
 
 TFPP_INLINE Project& Project::move_scope(std::string_view from, std::string_view to,
@@ -83,13 +83,13 @@ TFPP_INLINE Project& Project::move_scope(std::string_view from, std::string_view
 
 TFPP_INLINE void Project::add_folder(const Root& root) {
   alive_.check();
-  claim(root.content());
+  claim(detail::Access::content(root));
   locate(roots_.emplace_back(root).own_content());
 }
 
 TFPP_INLINE void Project::add_folder(const LocalModule& module) {
   alive_.check();
-  claim(module.content());
+  claim(detail::Access::content(module));
   locate(modules_.emplace_back(module).own_content());
 }
 
@@ -106,8 +106,9 @@ namespace detail {
 
 TFPP_INLINE Assembly assembly_of(const Project& project, const std::optional<Target>& target,
                                  const std::string& directory) {
-  const std::string folder = saved_folder_of(project.own_files(), project.in_order(), directory);
-  return {project.roots(), project.modules(), project.own_files(), target,
+  const std::string folder =
+      saved_folder_of(Access::own_files(project), project.in_order(), directory);
+  return {project.roots(), project.modules(), Access::own_files(project), target,
           std::make_shared<FolderReader>(folder)};
 }
 
@@ -270,7 +271,7 @@ TFPP_INLINE Diagnostics check(const Project& project, const CheckOptions& option
   // A custom rule may change the original.
   std::optional<Project> copy;
   const Project& checked = options.rules.empty() ? project : copy.emplace(project);
-  const detail::FolderContent& own_files = checked.own_files();
+  const detail::FolderContent& own_files = detail::Access::own_files(checked);
   return detail::check_project(detail::assembly_of(checked, options.target, options.directory),
                                own_files, checked.roots(), checked.modules(), options);
 }

@@ -59,24 +59,24 @@ inline void check_output_is_stored(const ReadRoot& root, std::string_view name,
 /// Returns a rule about each read of another root's output. Terraform finds out when it plans.
 inline CheckRule root_output_rule(const Rule& rule, const std::string& root, const ReadRoots& roots,
                                   decltype(&check_output_exists) check_read) {
-  return {
-      std::string(rule.id), [root, &roots, check_read](const Document& file, RuleReport& report) {
-        // The root's modules have data sources of their own.
-        const std::string& name = DocumentAccess::source(file).name;
-        if (roots.empty() || name.substr(0, system::name_offset(name)) != root) return;
-        file.for_each_value([&](const ValuePosition& position) {
-          const auto check_reference = [&](const SyntaxNode& node) {
-            const ReferenceSteps steps(node);
-            const auto other = roots.find(steps[2]);
-            if (steps.starts_with(AddressKind::data) && steps[1] == grammar::remote_state_type &&
-                steps[3] == "outputs" && steps.size() >= 5 && other != roots.end())
-              check_read(*other->second, steps[4], position, report);
-          };
-          with_syntax_of(position.value, position.is_key, [&](const SyntaxTree& tree) {
-            for_each_evaluated_reference(tree, position.local_names, check_reference);
-          });
-        });
-      }};
+  return {std::string(rule.id),
+          [root, &roots, check_read](const Document& file, RuleReport& report) {
+            // The root's modules have data sources of their own.
+            const std::string& name = DocumentAccess::source(file).name;
+            if (roots.empty() || name.substr(0, system::name_offset(name)) != root) return;
+            visit_values(file, [&](const ValuePosition& position) {
+              const auto check_reference = [&](const SyntaxNode& node) {
+                const ReferenceSteps steps(node);
+                const auto other = roots.find(steps[2]);
+                if (steps.starts_with(AddressKind::data) && steps[1] == remote_state_type &&
+                    steps[3] == "outputs" && steps.size() >= 5 && other != roots.end())
+                  check_read(*other->second, steps[4], position, report);
+              };
+              with_syntax_of(position.value, position.is_key, [&](const SyntaxTree& tree) {
+                for_each_evaluated_reference(tree, position.local_names, check_reference);
+              });
+            });
+          }};
 }
 
 /// The rules about a project as a whole.
@@ -149,8 +149,8 @@ inline Diagnostics check_as_a_whole(const Assembly& assembly, const FolderConten
   ProjectRules rules;
   rules.check_backends(assembly);
   rules.check_copies(own);
-  for (const Root& root : roots) rules.check_copies(root.content());
-  for (const LocalModule& module : modules) rules.check_copies(module.content());
+  for (const Root& root : roots) rules.check_copies(Access::content(root));
+  for (const LocalModule& module : modules) rules.check_copies(Access::content(module));
   return rules.found();
 }
 
@@ -158,11 +158,11 @@ inline Diagnostics lint_project(ProjectLint lint, const std::vector<Root>& roots
                                 const std::vector<LocalModule>& modules,
                                 const std::set<std::string>& called) {
   for (const std::string& path : called) lint.note_called(path);
-  for (const Root& root : roots) lint.check_folder(root.content());
-  for (const LocalModule& module : modules) lint.check_folder(module.content());
+  for (const Root& root : roots) lint.check_folder(Access::content(root));
+  for (const LocalModule& module : modules) lint.check_folder(Access::content(module));
   // A project without roots is a library of modules.
   if (!roots.empty())
-    for (const LocalModule& module : modules) lint.check_called(module.content());
+    for (const LocalModule& module : modules) lint.check_called(Access::content(module));
   return lint.found();
 }
 
@@ -181,7 +181,7 @@ inline std::vector<const FolderContent*> outermost_of(const Assembly& assembly,
       if (reach.contains(other) && !reach.at(other).contains(path)) inner.insert(other);
   std::vector<const FolderContent*> out;
   for (const LocalModule& module : modules)
-    if (!inner.contains(module.path())) out.push_back(&module.content());
+    if (!inner.contains(module.path())) out.push_back(&Access::content(module));
   return out;
 }
 
@@ -224,7 +224,7 @@ inline Diagnostics check_project(const Assembly& assembly, const FolderContent& 
     for (const ModuleFolder& module : modules_read.folders)
       called.insert(staging.path_of(module.directory()));
   };
-  for (const Root& root : roots) check_folder(loaded.at(root.path()), root.content());
+  for (const Root& root : roots) check_folder(loaded.at(root.path()), Access::content(root));
   for (const std::string& root : coverage.roots) check_folder(staging.load_folder(root), {root});
   for (const FolderContent* module : outermost_of(assembly, modules, called))
     check_folder(staging.load_folder(module->path), *module);

@@ -27,7 +27,8 @@ void for_each_call(const FolderContent& folder, const F& f) {
       if (const auto named = has_block.find(block.label(0)); named != has_block.end()) {
         named->second = true;
       } else {
-        renamed.emplace(note_of(block.node(), call_note), argument_text_of(block.node(), "source"));
+        renamed.emplace(note_of(node_of(block), call_note),
+                        argument_text_of(node_of(block), "source"));
       }
     }
   }
@@ -86,7 +87,7 @@ class ProjectLint {
 
  private:
   void note_call(const FolderContent& folder, const BlockView& call) {
-    if (const std::string_view source = argument_text_of(call.node(), "source");
+    if (const std::string_view source = argument_text_of(node_of(call), "source");
         source.starts_with('.'))
       note_called(called_folder(folder.path, source));
   }

@@ -49,7 +49,8 @@ BOOST_AUTO_TEST_CASE(variables_have_their_type_and_marks) {
   BOOST_TEST(value_of("var.d", declarations).type().is_dynamic());
   BOOST_TEST(!value_of("var.d", declarations).is_known());
   const EvaluatedValue marked = value_of("var.m", declarations);
-  BOOST_TEST((marked.marks() == (EvaluatedMarks::sensitive | EvaluatedMarks::ephemeral)));
+  BOOST_TEST((detail::marks_of(marked) ==
+              (tfpp::detail::EvaluatedMarks::sensitive | tfpp::detail::EvaluatedMarks::ephemeral)));
   BOOST_TEST((value_of("var.o.a", declarations).type() == EvaluatedType::number()));
   BOOST_TEST(value_of("var.absent", declarations).type().is_dynamic());
 }
@@ -57,7 +58,8 @@ BOOST_AUTO_TEST_CASE(variables_have_their_type_and_marks) {
 BOOST_AUTO_TEST_CASE(built_in_references_have_their_types) {
   BOOST_TEST((value_of("path.module", "").type() == EvaluatedType::string()));
   BOOST_TEST((value_of("terraform.workspace", "").type() == EvaluatedType::string()));
-  BOOST_TEST((value_of("terraform.applying", "").marks() == EvaluatedMarks::ephemeral));
+  BOOST_TEST((detail::marks_of(value_of("terraform.applying", "")) ==
+              tfpp::detail::EvaluatedMarks::ephemeral));
   BOOST_TEST((value_of("count.index", "").type() == EvaluatedType::number()));
   BOOST_TEST(value_of("each.key", "").type().name() == "string");
   BOOST_TEST(value_of("each.value", "").type().is_dynamic());
@@ -66,9 +68,12 @@ BOOST_AUTO_TEST_CASE(built_in_references_have_their_types) {
 
 BOOST_AUTO_TEST_CASE(ephemeral_resources_are_marked_if_they_are_declared) {
   const std::string declarations = R"("ephemeral": {"t": {"a": {}}}, )";
-  BOOST_TEST((value_of("ephemeral.t.a", declarations).marks() == EvaluatedMarks::ephemeral));
-  BOOST_TEST((value_of("ephemeral.t.a[0].id", declarations).marks() == EvaluatedMarks::ephemeral));
-  BOOST_TEST((value_of("ephemeral.t.b.id", declarations).marks() == EvaluatedMarks::none));
+  BOOST_TEST((detail::marks_of(value_of("ephemeral.t.a", declarations)) ==
+              tfpp::detail::EvaluatedMarks::ephemeral));
+  BOOST_TEST((detail::marks_of(value_of("ephemeral.t.a[0].id", declarations)) ==
+              tfpp::detail::EvaluatedMarks::ephemeral));
+  BOOST_TEST((detail::marks_of(value_of("ephemeral.t.b.id", declarations)) ==
+              tfpp::detail::EvaluatedMarks::none));
 }
 
 BOOST_AUTO_TEST_CASE(caches_local_values_and_their_errors) {

@@ -25,7 +25,7 @@ std::string differs(const Document& doc, const Matcher& matcher) {
   detail::MatchRecord record(reading);
   const Expectation expectation = with("v", matcher);
   if (!expectation.error().empty()) return "error: " + expectation.error();
-  expectation.match(detail::TestedValue(doc.blocks().front()), record);
+  detail::Access::match(expectation, detail::TestedValue(doc.blocks().front()), record);
   if (record.matches()) record.commit();
   std::string out;
   for (const detail::Mismatch& mismatch : record.mismatches())
@@ -306,7 +306,7 @@ BOOST_AUTO_TEST_CASE(types_and_bad_values_are_matchers_too) {
   const auto type_is = [&](const Matcher& matcher) {
     detail::Rereading reading;
     detail::MatchRecord record(reading);
-    with("type", matcher).match(detail::TestedValue(doc.blocks().front()), record);
+    detail::Access::match(with("type", matcher), detail::TestedValue(doc.blocks().front()), record);
     return record.matches();
   };
   BOOST_TEST(type_is(types::list(types::string)));

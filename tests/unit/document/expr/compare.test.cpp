@@ -6,7 +6,6 @@
 #include <boost/test/unit_test.hpp>
 
 #include <string_view>
-#include <unordered_set>
 
 namespace expr_compare_tests {
 
@@ -14,7 +13,7 @@ using namespace tfpp;
 
 /// Bypasses `expr`, so that the source is not converted to canonical form.
 Expr as_written(std::string_view text) {
-  return Expr::from_native(detail::text::ShortText(text), Precedence::conditional);
+  return tfpp::detail::from_native(detail::text::ShortText(text), Precedence::conditional);
 }
 
 bool alike(std::string_view a, std::string_view b) {
@@ -86,14 +85,6 @@ BOOST_AUTO_TEST_CASE(different_expressions_have_different_hashes) {
   BOOST_TEST(hash(expr("a")) != hash(expr("b")));
   BOOST_TEST(hash(expr("a + b")) != hash(expr("a - b")));
   BOOST_TEST(hash(expr("[a, b]")) != hash(expr("[b, a]")));
-}
-
-BOOST_AUTO_TEST_CASE(expressions_can_be_kept_in_hashed_containers) {
-  std::unordered_set<Expr, ExprHash, ExprEqual> set;
-  set.insert(expr("a + 1"));
-  set.insert(as_written("a+1.0"));
-  set.insert(expr("a + 2"));
-  BOOST_TEST(set.size() == 2U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -79,12 +79,12 @@ class Recorder final : public ValueSink {
 
 std::string emitted(const ValueView& value) {
   Recorder recorder;
-  value.emit(recorder);
+  value.send(recorder);
   return recorder.emitted;
 }
 std::string said_literal(const LiteralView& value) {
   Recorder recorder;
-  value.emit(recorder);
+  value.send(recorder);
   return recorder.emitted;
 }
 

@@ -66,7 +66,8 @@ BOOST_AUTO_TEST_CASE(deep_trees_do_not_exhaust_the_stack) {
 }
 
 BOOST_AUTO_TEST_CASE(syntax_throws_for_invalid_source) {
-  const Expr broken = Expr::from_native(detail::text::ShortText("a +"), Precedence::primary);
+  const Expr broken =
+      tfpp::detail::from_native(detail::text::ShortText("a +"), Precedence::primary);
   BOOST_CHECK_THROW(static_cast<void>(syntax(broken)), Error);
 }
 

@@ -15,7 +15,7 @@ using grammar::BlockType;
 using grammar::Reading;
 
 std::uint16_t append(Tape& tape, const BlockType& row, const Name& name, const ValueView& value) {
-  return append_argument(tape, row, name.key(), name.is_listed(), value, 0);
+  return append_argument(tape, row, detail::Access::key(name), name.is_listed(), value, 0);
 }
 
 Reading reading_of(const BlockType& row, const Name& name, const ValueView& value) {

@@ -26,8 +26,10 @@ BOOST_AUTO_TEST_CASE(accepts_every_string_type) {
 
 BOOST_AUTO_TEST_CASE(hashes_all_string_types_identically) {
   const std::string text = "instance_type";
-  BOOST_TEST(Name("instance_type").hash() == Name(text).hash());
-  BOOST_TEST(Name("instance_type").hash() != Name("instance_typf").hash());
+  BOOST_TEST(tfpp::detail::Access::hash(Name("instance_type")) ==
+             tfpp::detail::Access::hash(Name(text)));
+  BOOST_TEST(tfpp::detail::Access::hash(Name("instance_type")) !=
+             tfpp::detail::Access::hash(Name("instance_typf")));
 }
 
 BOOST_AUTO_TEST_CASE(literals_are_kept_by_reference) {

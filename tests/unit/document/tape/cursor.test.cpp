@@ -80,7 +80,7 @@ BOOST_AUTO_TEST_CASE(blocks_give_their_labels_and_their_next_sibling) {
 
 BOOST_AUTO_TEST_CASE(values_have_parts_only_of_their_own_kind) {
   const Value value{{"k", List{1, "two"}}, {"e", tmpl("a{}", var("b"))}};
-  const ValueRef object = value.node();
+  const ValueRef object = detail::node_of(value);
   BOOST_TEST(object.members().size() == 2U);
   BOOST_TEST(object.parts().size() == 4U);
   BOOST_TEST(object.elements().empty());

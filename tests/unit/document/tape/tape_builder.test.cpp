@@ -26,15 +26,15 @@ BOOST_AUTO_TEST_CASE(builds_the_same_value_as_the_encoder) {
   builder.null();
   builder.close_value(object);
   const Value expected = List{"${a}", Object().set(std::string("k"), nullptr)};
-  BOOST_TEST(builder.close_value(list).is_copy_of(expected.node()));
+  BOOST_TEST(builder.close_value(list).is_copy_of(detail::node_of(expected)));
 }
 
 BOOST_AUTO_TEST_CASE(new_text_keeps_the_form_of_its_model) {
   for (const Value& model : {Value("a"), raw("a"), Value(var("a")), Value(tmpl("a{}", var("b")))}) {
     Tape tape;
-    TapeBuilder(tape).text_like(model.node(), "\"new\"");
+    TapeBuilder(tape).text_like(detail::node_of(model), "\"new\"");
     const auto made = tape.cursor<ValueRef>();
-    BOOST_TEST(made.has_form_of(model.node()));
+    BOOST_TEST(made.has_form_of(detail::node_of(model)));
     BOOST_TEST(made.text() == "\"new\"");
     BOOST_TEST(made.needs_json_escape());
   }

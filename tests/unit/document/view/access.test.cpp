@@ -95,14 +95,12 @@ BOOST_AUTO_TEST_CASE(blocks_are_found_by_type_in_order) {
 BOOST_AUTO_TEST_CASE(every_block_is_found_at_its_address) {
   for (const BlockView& block : sample().blocks()) {
     if (block.row().uniqueness == grammar::Uniqueness::arguments) continue;
-    BOOST_TEST((sample().at(block.address()).node() == block.node()), block.address());
+    BOOST_TEST((detail::node_of(sample().at(block.address())) == detail::node_of(block)),
+               block.address());
   }
   BOOST_TEST(sample().at("local.zones").get("zones").size() == 2U);
   BOOST_TEST(sample().at("resource.aws_instance.web").label(1) == "web");
   BOOST_TEST(sample().at("action_of_future.a").get("x").as_int() == 1);
-  BOOST_TEST(sample().find_resource("aws_instance", "web").exists());
-  BOOST_TEST(!sample().find_resource("aws_instance", "x"));
-  BOOST_TEST(sample().find_data_source("aws_ami", "base").exists());
   BOOST_TEST(!sample().find("var.x"));
   BOOST_TEST(!sample().find("provider.aws.east"));
   BOOST_TEST(sample().local("size").as_int() == 3);
@@ -354,7 +352,8 @@ BOOST_AUTO_TEST_CASE(visitors_see_every_value_with_its_path) {
               .block("disk", {{"x", 2}})
               .provisioner(Provisioner("local-exec").set("command", "c"))
               .lifecycle(Lifecycle().prevent_destroy(true)));
-  doc.for_each_value([&](const ValuePosition& at) { paths.emplace_back(at.path); });
+  detail::visit_values(doc,
+                       [&](const tfpp::detail::ValuePosition& at) { paths.emplace_back(at.path); });
   BOOST_TEST(paths == (Texts{"tags", "tags.Name", "tags[\"a b\"]", "tags[\"a b\"][0]", "disk[0].x",
                              "disk[1].x", "provisioner[\"local-exec\"][0].command",
                              "lifecycle.prevent_destroy"}),
@@ -370,8 +369,9 @@ BOOST_AUTO_TEST_CASE(visitors_see_every_expression) {
               .set("literal", "${var.literal}")
               .set("x", Object{{var("k"), var("v")}, {"t", tmpl("a{}", var("t"))}})
               .depends_on(var("d2")));
-  doc.for_each_expression(
-      [&](const ExpressionPosition& at) { seen.emplace_back(at.expression.view().text); });
+  detail::visit_expressions(doc, [&](const tfpp::detail::ExpressionPosition& at) {
+    seen.emplace_back(at.expression.view().text);
+  });
   BOOST_TEST(seen == (Texts{"var.r", "var.d", "${var.q}", "var.k", "var.v", "a${var.t}", "var.d2"}),
              boost::test_tools::per_element());
 }
@@ -401,9 +401,7 @@ BOOST_AUTO_TEST_CASE(references_report_source_target_and_path) {
                  "a.b dynamic[\"setting\"][0].for_each -> var.settings", "module.m in -> data.d.e",
                  "moved.module.m.a.b from -> module.m", "moved.module.m.a.b to -> module.n"}),
       boost::test_tools::per_element());
-  BOOST_TEST(doc.references_to("var.settings").size() == 1U);
-  BOOST_TEST(doc.references_to("var.settings")[0].where.line() != 0U);
-  BOOST_TEST(doc.references_to("setting.value").empty());
+  BOOST_TEST(doc.references().front().where.line() != 0U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

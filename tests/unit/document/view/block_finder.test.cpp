@@ -31,7 +31,8 @@ void check_blocks(const Document& document) {
   for (const BlockView& block : document.blocks()) {
     const std::string address = block.address();
     first.emplace(address, block);
-    BOOST_TEST((document.at(address).node() == first.at(address).node()), address);
+    BOOST_TEST((detail::node_of(document.at(address)) == detail::node_of(first.at(address))),
+               address);
   }
 }
 
@@ -42,7 +43,7 @@ std::size_t check_diagnostics(const Document& document, const Diagnostics& diagn
     if (diagnostic.address.empty()) continue;
     const BlockView block = document.at(diagnostic.address);
     // The labels of an unknown block type cannot be recovered from JSON.
-    auto expected = detail::BlockAddress::of(block.node());
+    auto expected = detail::BlockAddress::of(detail::node_of(block));
     if (detail::find_top_level(expected.type) == nullptr) expected.labels.clear();
     BOOST_TEST(expected.text() == diagnostic.address);
     ++count;
@@ -117,7 +118,8 @@ BOOST_AUTO_TEST_CASE(finds_the_block_of_a_diagnostic_among_its_siblings) {
     const Loaded loaded = load(json);
     BOOST_TEST_REQUIRE(!loaded.diagnostics().empty());
     const Diagnostic& last = loaded.diagnostics()[loaded.diagnostics().size() - 1];
-    BOOST_TEST((loaded->at(last.address).node() == loaded->blocks().at(1).node()));
+    BOOST_TEST(
+        (detail::node_of(loaded->at(last.address)) == detail::node_of(loaded->blocks().at(1))));
   }
 }
 

@@ -17,11 +17,12 @@ using namespace tfpp;
 /// Returns the place of the last value that is the string `mark`.
 std::string place(const Document& doc, std::string_view mark) {
   std::string out;
-  doc.for_each_value([&](const ValuePosition& position) {
-    const detail::ValueRef value = position.value.node();
+  detail::visit_values(doc, [&](const tfpp::detail::ValuePosition& position) {
+    const detail::ValueRef value = detail::node_of(position.value);
     if (!value.is_text() || value.text() != mark) return;
     for (const BlockView& block : doc.blocks())
-      if (block.node().contains(value)) out = detail::place_text(doc, block.node(), value);
+      if (detail::node_of(block).contains(value))
+        out = detail::place_text(doc, detail::node_of(block), value);
   });
   return out;
 }
@@ -66,7 +67,7 @@ BOOST_AUTO_TEST_CASE(survives_overrides_scopes_and_edits) {
   for (const char* mark : {"a.tf:3", "a.tf:6", "a.tf:11", "a.tf:12", "b.tf.json:3", "b.tf.json:4",
                            "b.tf.json:6", "override.tf:2"})
     BOOST_TEST(place(Document(doc), mark) == mark);
-  BOOST_TEST(detail::place_text(doc, doc.at("t.c").node(), {}) == "a.tf:2");
+  BOOST_TEST(detail::place_text(doc, detail::node_of(doc.at("t.c")), {}) == "a.tf:2");
 }
 
 BOOST_AUTO_TEST_CASE(is_less_exact_where_the_text_does_not_tell) {

@@ -15,7 +15,7 @@ using namespace tfpp;
 using namespace tfpp_test;
 
 std::string expected(const Type& type, const Value& value) {
-  return std::string(detail::expected_instead(type.text(), value.node()));
+  return std::string(detail::expected_instead(type.text(), detail::node_of(value)));
 }
 
 BOOST_AUTO_TEST_SUITE(write_variable_default)

@@ -103,20 +103,20 @@ void check_against_second_pass(const std::string& text, const LoadOptions& optio
     Reloaded expected = reload(DocumentAccess::source(*loaded), FileKind::configuration, text);
     if (expected.needs_reading) JsonReading::apply(expected.document);
     exempt_unfinished_blocks(expected.document, options.name == "override.tf.json");
-    BOOST_TEST(
-        (stored_form(loaded->tape().items()) == stored_form(expected.document.tape().items())));
+    BOOST_TEST((stored_form(detail::tape_of(*loaded).items()) ==
+                stored_form(detail::tape_of(expected.document).items())));
     BOOST_REQUIRE(loaded->size() == expected.document.size());
     for (std::size_t i = 0; i < loaded->size(); ++i) {
-      const BlockTree::Entry& entry = loaded->tree().entries()[i];
-      BOOST_TEST(entry.block == expected.document.tree().entries()[i].block);
-      BOOST_TEST(entry.origin == expected.document.tree().entries()[i].origin);
+      const BlockTree::Entry& entry = detail::tree_of(*loaded).entries()[i];
+      BOOST_TEST(entry.block == detail::tree_of(expected.document).entries()[i].block);
+      BOOST_TEST(entry.origin == detail::tree_of(expected.document).entries()[i].origin);
     }
   }
 }
 
 bool is_folded(const std::string& form) {
   const Loaded loaded = load("{" + group(dynamic("ingress", form)) + "}");
-  return static_cast<bool>(loaded->tape().cursor<BlockRef>().items().block("ingress"));
+  return static_cast<bool>(detail::tape_of(*loaded).cursor<BlockRef>().items().block("ingress"));
 }
 
 BOOST_AUTO_TEST_SUITE(once_folding)

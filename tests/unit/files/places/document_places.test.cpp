@@ -32,33 +32,33 @@ BOOST_AUTO_TEST_SUITE(places_document_places)
 BOOST_AUTO_TEST_CASE(locates_a_block_at_its_brace_and_an_argument_at_its_name) {
   const Document document = *load(text);
   const BlockView a = document.at("t.a");
-  BOOST_TEST(place(document, {a.node()}) == "{");
-  const auto span = DocumentPlaces(document).find({a.node()});
+  BOOST_TEST(place(document, {detail::node_of(a)}) == "{");
+  const auto span = DocumentPlaces(document).find({detail::node_of(a)});
   BOOST_REQUIRE(span.has_value());
   BOOST_TEST(text.substr(span->begin).starts_with("{\"x\""));
   const BlockView nested = a.block("lifecycle");
-  BOOST_TEST(text.substr(DocumentPlaces(document).find({nested.node()})->begin)
+  BOOST_TEST(text.substr(DocumentPlaces(document).find({detail::node_of(nested)})->begin)
                  .starts_with("{\"ignore_changes\""));
   std::string names;
-  for (const ItemRef item : a.items()) names += place(document, {item});
+  for (const ItemRef item : detail::Access::items(a)) names += place(document, {item});
   BOOST_TEST(names == "\"x\"\"list\"{");
 }
 
 BOOST_AUTO_TEST_CASE(locates_a_value) {
   const Document document = *load(text);
   const BlockView a = document.at("t.a");
-  BOOST_TEST(place(document, {a.get("x").node()}) == "\"v ${var.é} é \\u0041 ${var.b}\"");
-  BOOST_TEST(place(document, {a.get("list").node()}) == "[");
+  BOOST_TEST(place(document, {detail::node_of(a.get("x"))}) == "\"v ${var.é} é \\u0041 ${var.b}\"");
+  BOOST_TEST(place(document, {detail::node_of(a.get("list"))}) == "[");
   std::string values;
-  walk_block(a.node(), [&](const ValuePosition& position) {
-    values += place(document, {position.value.node()}) + " ";
+  walk_block(detail::node_of(a), [&](const tfpp::detail::ValuePosition& position) {
+    values += place(document, {detail::node_of(position.value)}) + " ";
   });
   BOOST_TEST(values.find("[ 1 { \"k\" \"m\" [ \"x\"") != std::string::npos, values);
 }
 
 BOOST_AUTO_TEST_CASE(locates_bytes_within_a_string) {
   const Document document = *load(text);
-  const ValueRef value = document.at("t.a").get("x").node();
+  const ValueRef value = detail::node_of(document.at("t.a").get("x"));
   const std::string_view meaning = value.text();
   const auto spelled = [&](std::string_view part) {
     return place(document, {value, meaning.find(part), part.size()});
@@ -71,10 +71,10 @@ BOOST_AUTO_TEST_CASE(locates_bytes_within_a_string) {
 BOOST_AUTO_TEST_CASE(does_not_locate_a_node_outside_the_document) {
   const Document document = *load(text);
   const Document other = *load(text);
-  BOOST_TEST(place(document, {other.at("t.a").node()}) == "nothing");
+  BOOST_TEST(place(document, {detail::node_of(other.at("t.a"))}) == "nothing");
   BOOST_TEST(place(document, {}) == "nothing");
   BOOST_TEST((entry_around(document, {}) == BlockTree::none));
-  BOOST_TEST((entry_around(document, other.at("t.b").node()) == BlockTree::none));
+  BOOST_TEST((entry_around(document, detail::node_of(other.at("t.b"))) == BlockTree::none));
 }
 
 BOOST_AUTO_TEST_CASE(finds_the_block_at_an_offset) {

@@ -20,7 +20,7 @@ using namespace tfpp::detail;
 std::string path_at(const Document& loaded, const DocumentPlaces& places, std::size_t offset) {
   const std::uint32_t entry = places.entry_at(offset);
   if (entry == BlockTree::none) return "nothing";
-  const BlockTree::Entry& found = loaded.tree().entry(entry);
+  const BlockTree::Entry& found = detail::tree_of(loaded).entry(entry);
   const JsonLayout& layout = places.layout();
   return PathFinder(layout, block_of(loaded, found), layout.at_token(found.origin), offset).text();
 }
@@ -64,8 +64,8 @@ BOOST_AUTO_TEST_CASE(paths_lead_back_to_the_value_at_the_offset, *tfpp_test::ran
     const Loaded loaded = load(to_json(made.document, made.write), made.load);
     const DocumentPlaces places(*loaded);
     for (const BlockView& block : loaded->blocks()) {
-      walk_block(block.node(), [&](const ValuePosition& position) {
-        const auto span = places.find({position.value.node()});
+      walk_block(detail::node_of(block), [&](const tfpp::detail::ValuePosition& position) {
+        const auto span = places.find({detail::node_of(position.value)});
         if (!span) return;
         ++values;
         const std::string path = path_at(*loaded, places, span->begin);

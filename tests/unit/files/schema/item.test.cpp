@@ -16,8 +16,7 @@ BOOST_AUTO_TEST_CASE(describes_attributes) {
   const SchemaItem type = shapes().resource("shapes_server");
   BOOST_TEST(type.version() == 2U);
   BOOST_TEST(type.description() == "A server.");
-  BOOST_TEST(!type.is_markdown());
-  BOOST_TEST((type["name"].is_required() && type["name"].is_markdown()));
+  BOOST_TEST(type["name"].is_required());
   BOOST_TEST(
       (type["size"].is_optional() && type["size"].is_computed() && !type["size"].is_read_only()));
   BOOST_TEST(type["id"].is_read_only());

@@ -29,7 +29,7 @@ BOOST_AUTO_TEST_CASE(keeps_everything_and_packs_to_the_same_bytes_again) {
 }
 
 BOOST_AUTO_TEST_CASE(rejects_every_damaged_byte_and_every_truncation) {
-  const std::string bytes = detail::pack(Schemas().add(built_in_schema()));
+  const std::string bytes = detail::pack(Schemas().add(tfpp::detail::built_in_schema()));
   for (std::size_t i = 0; i < bytes.size(); ++i) {
     std::string damaged = bytes;
     damaged[i] ^= 4;

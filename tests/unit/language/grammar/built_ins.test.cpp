@@ -5,6 +5,7 @@
 
 namespace grammar_built_ins_tests {
 
+using namespace tfpp::detail;
 using namespace tfpp::grammar;
 
 BOOST_AUTO_TEST_SUITE(grammar_built_ins)

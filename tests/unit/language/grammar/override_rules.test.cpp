@@ -5,6 +5,7 @@
 
 namespace grammar_override_rules_tests {
 
+using namespace tfpp::detail;
 using namespace tfpp::grammar;
 
 BOOST_AUTO_TEST_SUITE(grammar_override_rules)

@@ -5,6 +5,7 @@
 
 namespace grammar_provisioner_types_tests {
 
+using namespace tfpp::detail;
 using namespace tfpp::grammar;
 
 BOOST_AUTO_TEST_SUITE(grammar_provisioner_types)

@@ -5,6 +5,7 @@
 
 namespace grammar_type_keywords_tests {
 
+using namespace tfpp::detail;
 using namespace tfpp::grammar;
 
 BOOST_AUTO_TEST_SUITE(grammar_type_keywords)

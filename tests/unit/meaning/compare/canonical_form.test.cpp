@@ -20,11 +20,13 @@ using grammar::Reading;
 const auto x = var("x");
 
 /// Returns a template as the loader stores it, with its original spelling.
-Expr loaded(std::string_view text) { return Expr::from_template(detail::text::ShortText(text)); }
+Expr loaded(std::string_view text) {
+  return tfpp::detail::from_template(detail::text::ShortText(text));
+}
 
 std::string meaning(const Value& value, Reading reading) {
   std::string out;
-  detail::CanonicalForm<>::append(out, value.node(), reading);
+  detail::CanonicalForm<>::append(out, detail::node_of(value), reading);
   return out;
 }
 
@@ -32,8 +34,8 @@ std::string meaning(const Value& value, Reading reading) {
 bool alike(const Value& a, const Value& b, Reading reading = Reading::expression) {
   detail::NoListener nobody;
   detail::ValueComparison<detail::NoListener> comparison(nobody);
-  const bool same = comparison.values(a.node(), b.node(), reading);
-  BOOST_TEST(comparison.values(b.node(), a.node(), reading) == same);
+  const bool same = comparison.values(detail::node_of(a), detail::node_of(b), reading);
+  BOOST_TEST(comparison.values(detail::node_of(b), detail::node_of(a), reading) == same);
   BOOST_TEST((meaning(a, reading) == meaning(b, reading)) == same);
   if (reading == Reading::expression) BOOST_TEST((a == b) == same);
   return same;
@@ -231,7 +233,7 @@ BOOST_AUTO_TEST_CASE(ignores_the_order_of_references_in_sets) {
   const Value forth = List{"a.b", "c.d"};
   const Value back = List{"c.d", "a.b"};
   BOOST_TEST(!detail::ValueComparison<detail::NoListener>(nobody).values(
-      forth.node(), back.node(), Reading::native_expression_list, true));
+      detail::node_of(forth), detail::node_of(back), Reading::native_expression_list, true));
 }
 
 BOOST_AUTO_TEST_CASE(compares_provider_references_in_keys) {
@@ -250,8 +252,8 @@ BOOST_AUTO_TEST_CASE(requirements_may_be_bare_versions) {
   detail::NoListener nobody;
   detail::ValueComparison<detail::NoListener> comparison(nobody);
   const auto same = [&](const Value& a, const Value& b) {
-    const bool result = comparison.values(a.node(), b.node(), requirement);
-    BOOST_TEST(result == comparison.values(b.node(), a.node(), requirement));
+    const bool result = comparison.values(detail::node_of(a), detail::node_of(b), requirement);
+    BOOST_TEST(result == comparison.values(detail::node_of(b), detail::node_of(a), requirement));
     return result;
   };
   BOOST_TEST(same("~>1.0", "~> 1.0"));
@@ -267,7 +269,8 @@ BOOST_AUTO_TEST_CASE(requirements_may_be_bare_versions) {
 BOOST_AUTO_TEST_CASE(compares_version_dependent_strings_verbatim) {
   const auto same = [](const Value& a, const Value& b, Reading reading) {
     detail::NoListener nobody;
-    return detail::ValueComparison<detail::NoListener>(nobody).values(a.node(), b.node(), reading);
+    return detail::ValueComparison<detail::NoListener>(nobody).values(detail::node_of(a),
+                                                                      detail::node_of(b), reading);
   };
   for (const Reading reading :
        {Reading::module_address, Reading::backend_argument, Reading::mock_data}) {

@@ -243,7 +243,7 @@ class RandomDocuments {
   }
   /// Sets the members of an object one by one.
   static void add_members(Body& body, const Value& object) {
-    for (const auto [key, value] : object.node().members())
+    for (const auto [key, value] : detail::node_of(object).members())
       body.set(key.text(), Value(detail::Stored{value}));
   }
 

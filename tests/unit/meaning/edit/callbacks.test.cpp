@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 // Changes that a callback makes to the document, root or project that called it.
+#include "support/references.hpp"
 #include <tfpp/edit.hpp>
 #include <tfpp/project.hpp>
 #include <tfpp/required_providers.hpp>
@@ -55,7 +56,7 @@ BOOST_AUTO_TEST_CASE(a_rename_conflicts_only_with_an_edit_of_a_block_that_it_cha
   BOOST_TEST(to_json(doc, {.layout = Layout::as_loaded}) == text);
   doc.edit<Resource>("t.near", edit);
   BOOST_TEST(doc.at("t.near").get("y").as_int() == 1);
-  BOOST_TEST(doc.references_to("t.z").size() == 1U);
+  BOOST_TEST(tfpp_test::references_to(doc, "t.z") == 1U);
 }
 
 BOOST_AUTO_TEST_CASE(replacing_what_is_being_edited_throws) {
@@ -125,11 +126,11 @@ BOOST_AUTO_TEST_CASE(a_failed_edit_undoes_comments_and_added_documents) {
 
 BOOST_AUTO_TEST_CASE(visitors_may_change_the_document) {
   Document doc = Document().add(Locals().set("a", List{var("a"), var("b"), var("c")}));
-  doc.for_each_expression([&](const ExpressionPosition& at) {
+  detail::visit_expressions(doc, [&](const tfpp::detail::ExpressionPosition& at) {
     doc.add(Variable(to_native(at.expression).substr(4)).description(std::string(5000, 'x')));
   });
   BOOST_TEST(doc.variables().size() == 3U);
-  doc.for_each_value([&](const ValuePosition& at) {
+  detail::visit_values(doc, [&](const tfpp::detail::ValuePosition& at) {
     if (at.path == "description") doc.erase(at.block.address());
   });
   BOOST_TEST(doc.size() == 1U);
@@ -225,7 +226,7 @@ BOOST_AUTO_TEST_CASE(a_document_from_a_failed_edit_stays_valid_and_is_no_file_un
   root.file("b.tf.json", Document().add(Variable("v")));
   BOOST_TEST(Project().add(root).documents().size() == 4U);
   BOOST_TEST(root.document("outputs.tf").size() == 1U);
-  BOOST_TEST(root.document().references_to("var.v").size() == 1U);
+  BOOST_TEST(tfpp_test::references_to(root.document(), "var.v") == 1U);
 }
 
 BOOST_AUTO_TEST_CASE(a_rename_cannot_miss_a_reference_that_is_not_stored_yet) {
@@ -247,7 +248,7 @@ BOOST_AUTO_TEST_CASE(a_rename_cannot_miss_a_reference_that_is_not_stored_yet) {
     doc.rename("var.x", "var.y");
     r.set("name", var("y"));
   });
-  BOOST_TEST(doc.references_to("var.y").size() == 1U);
+  BOOST_TEST(tfpp_test::references_to(doc, "var.y") == 1U);
 }
 
 BOOST_AUTO_TEST_CASE(erase_if_does_not_erase_a_replacement) {

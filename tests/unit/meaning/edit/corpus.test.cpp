@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 // Checks the invariants of editing against third-party configurations.
+#include "support/references.hpp"
 #include "support/terraform.hpp"
 #include <tfpp/edit.hpp>
 #include <tfpp/load.hpp>
@@ -48,7 +49,7 @@ std::string text_of(const Document& document) {
 
 std::vector<std::uint32_t> origins(const Document& document) {
   std::vector<std::uint32_t> out;
-  for (const auto& entry : document.tree().entries()) out.push_back(entry.origin);
+  for (const auto& entry : detail::tree_of(document).entries()) out.push_back(entry.origin);
   return out;
 }
 
@@ -99,11 +100,11 @@ BOOST_AUTO_TEST_CASE(renaming_and_renaming_back_restores_the_document) {
       BOOST_TEST_CONTEXT(name << ", " << address) {
         const std::string other = address + "_renamed";
         Document after = before;
-        const std::size_t references = before.references_to(address).size();
+        const std::size_t references = tfpp_test::references_to(before, address);
         after.rename(address, other);
         BOOST_TEST(after.find(other).exists());
-        BOOST_TEST(after.references_to(address).empty());
-        BOOST_TEST(after.references_to(other).size() == references);
+        BOOST_TEST(tfpp_test::references_to(after, address) == 0U);
+        BOOST_TEST(tfpp_test::references_to(after, other) == references);
         after.rename(other, address);
         BOOST_TEST(text_of(after) == text_of(before));
       }
@@ -115,13 +116,13 @@ BOOST_AUTO_TEST_CASE(every_value_can_be_read) {
   std::size_t expressions = 0;
   for_each_collected([&](const std::string& name, const Document& document) {
     BOOST_TEST_CONTEXT(name) {
-      document.for_each_value([&](const ValuePosition& at) {
+      detail::visit_values(document, [&](const tfpp::detail::ValuePosition& at) {
         BOOST_TEST(!at.path.empty());
         BOOST_TEST(!at.value.json().empty());
         static_cast<void>(at.value.to_value());
         static_cast<void>(at.value.try_as<std::string>());
       });
-      document.for_each_expression([&](const ExpressionPosition& at) {
+      detail::visit_expressions(document, [&](const tfpp::detail::ExpressionPosition& at) {
         expressions += at.expression.view().text.empty() ? 0U : 1U;
       });
     }

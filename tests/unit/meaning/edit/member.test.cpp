@@ -153,7 +153,7 @@ template <class B>
 void check_reported_paths(Document document) {
   std::string expected = to_json(document);
   std::vector<std::string> paths;
-  document.for_each_value([&](const ValuePosition& at) {
+  detail::visit_values(document, [&](const tfpp::detail::ValuePosition& at) {
     if (at.value.is_string() && at.value.as_string() == "OLD") paths.emplace_back(at.path);
   });
   BOOST_TEST(!paths.empty());

@@ -140,7 +140,8 @@ BOOST_AUTO_TEST_CASE(for_each_of_an_import_takes_any_iterable_value) {
   BOOST_TEST(import_for_each("\"a\"") ==
              "Invalid for_each argument: for_each is a string; expected a list, set, map, tuple or "
              "object.");
-  const EvaluatedValue list = value_of("[1]").with_marks(EvaluatedMarks::ephemeral);
+  const EvaluatedValue list =
+      detail::with_marks(value_of("[1]"), tfpp::detail::EvaluatedMarks::ephemeral);
   BOOST_TEST(
       said(check_import_for_each(list))
           .starts_with("Invalid for_each argument: for_each must not depend on an ephemeral"));

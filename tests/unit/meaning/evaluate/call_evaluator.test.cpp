@@ -32,17 +32,17 @@ BOOST_AUTO_TEST_CASE(functions_that_another_version_may_have_are_unknown) {
 
 BOOST_AUTO_TEST_CASE(a_result_has_the_marks_that_terraform_gives_it) {
   const auto marks = [](std::string_view native) {
-    return evaluated("${" + std::string(native) + "}").value.marks();
+    return detail::marks_of(evaluated("${" + std::string(native) + "}").value);
   };
-  BOOST_TEST((marks("jsonencode([sensitive(1)])") == EvaluatedMarks::sensitive));
-  BOOST_TEST((marks("flatten(sensitive([[1]]))") == EvaluatedMarks::sensitive));
+  BOOST_TEST((marks("jsonencode([sensitive(1)])") == tfpp::detail::EvaluatedMarks::sensitive));
+  BOOST_TEST((marks("flatten(sensitive([[1]]))") == tfpp::detail::EvaluatedMarks::sensitive));
   for (const std::string_view call :
        {"coalesce(1, sensitive(2))", "flatten([sensitive([1])])", "lookup({}, \"a\", sensitive(1))",
         "abs(sensitive(1))", "element(local.a, sensitive(1))"})
-    BOOST_TEST((marks(call) == EvaluatedMarks::sensitive), call);
+    BOOST_TEST((marks(call) == tfpp::detail::EvaluatedMarks::sensitive), call);
   for (const std::string_view call : {"core::slice([sensitive(1)], 0, 1)",
                                       "abs(sensitive(local.a))", "element(sensitive(local.a), 1)"})
-    BOOST_TEST((marks(call) == EvaluatedMarks::none), call);
+    BOOST_TEST((marks(call) == tfpp::detail::EvaluatedMarks::none), call);
 }
 
 BOOST_AUTO_TEST_CASE(functions_of_providers_need_the_provider) {

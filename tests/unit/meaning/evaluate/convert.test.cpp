@@ -123,8 +123,10 @@ BOOST_AUTO_TEST_CASE(an_unknown_value_is_an_error_only_if_no_value_converts) {
 }
 
 BOOST_AUTO_TEST_CASE(marks_are_kept) {
-  const EvaluatedValue secret = EvaluatedValue::string("1").with_marks(EvaluatedMarks::sensitive);
-  BOOST_TEST((convert(secret, EvaluatedType::number()).value.marks() == EvaluatedMarks::sensitive));
+  const EvaluatedValue secret =
+      detail::with_marks(EvaluatedValue::string("1"), tfpp::detail::EvaluatedMarks::sensitive);
+  BOOST_TEST((detail::marks_of(convert(secret, EvaluatedType::number()).value) ==
+              tfpp::detail::EvaluatedMarks::sensitive));
 }
 
 BOOST_AUTO_TEST_CASE(elements_that_do_not_fit_the_common_type_are_errors) {

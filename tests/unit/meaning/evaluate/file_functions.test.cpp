@@ -16,7 +16,7 @@ using namespace tfpp;
 using namespace tfpp_test;
 
 /// A scope with some files, and a folder `d`.
-class Files final : public EvaluationScope {
+class Files final : public tfpp::detail::EvaluationHooks {
  public:
   explicit Files(std::map<std::string, std::string, std::less<>> files)
       : files_(std::move(files)) {}

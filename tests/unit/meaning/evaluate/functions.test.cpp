@@ -65,14 +65,17 @@ BOOST_AUTO_TEST_CASE(the_case_of_ascii_letters_is_converted) {
 }
 
 BOOST_AUTO_TEST_CASE(marks_are_set_and_removed) {
-  const auto marks_of = [](std::string_view text) { return evaluated(text).value.marks(); };
-  BOOST_TEST((marks_of("${sensitive({})}") == EvaluatedMarks::sensitive));
-  BOOST_TEST((marks_of("${upper(sensitive(\"a\"))}") == EvaluatedMarks::sensitive));
-  BOOST_TEST((marks_of("${nonsensitive(sensitive(1))}") == EvaluatedMarks::none));
+  const auto marks_of = [](std::string_view text) {
+    return detail::marks_of(evaluated(text).value);
+  };
+  BOOST_TEST((marks_of("${sensitive({})}") == tfpp::detail::EvaluatedMarks::sensitive));
+  BOOST_TEST((marks_of("${upper(sensitive(\"a\"))}") == tfpp::detail::EvaluatedMarks::sensitive));
+  BOOST_TEST((marks_of("${nonsensitive(sensitive(1))}") == tfpp::detail::EvaluatedMarks::none));
   BOOST_TEST(yields("issensitive(sensitive(1))") == "true");
   BOOST_TEST(yields("issensitive(1)") == "false");
   NamedValues scope;
-  scope.set("var.e", EvaluatedValue::string("x").with_marks(EvaluatedMarks::ephemeral));
+  scope.set("var.e", detail::with_marks(EvaluatedValue::string("x"),
+                                        tfpp::detail::EvaluatedMarks::ephemeral));
   BOOST_TEST(yields("ephemeralasnull(var.e)", scope) == "tostring(null)");
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/linked_libraries.hpp"
 #include <tfpp/api/evaluate/number.hpp>
+#include <tfpp/impl/meaning/evaluate/arithmetic.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/big_numbers.hpp>
 
 #include <boost/test/unit_test.hpp>
@@ -15,6 +16,7 @@
 namespace evaluate_number_tests {
 
 using namespace tfpp;
+using detail::add, detail::divide, detail::multiply, detail::remainder, detail::subtract;
 using tfpp_test::needs_linked_libraries;
 using WithoutLibrary = tfpp_test::Unlinked<detail::BigNumbers>;
 
@@ -27,9 +29,9 @@ EvaluatedNumber number_of(std::string_view text) { return EvaluatedNumber::parse
 constexpr EvaluatedNumber seven(7);
 constexpr std::optional<EvaluatedNumber> quarter = divide(EvaluatedNumber(1), EvaluatedNumber(4));
 static_assert(multiply(*quarter, EvaluatedNumber(28)) == seven && *quarter < seven);
-static_assert(subtract(*add(seven, seven), *seven.negated())->integer() == 21);
+static_assert(subtract(*add(seven, seven), *detail::negated(seven))->integer() == 21);
 static_assert(remainder(seven, EvaluatedNumber(4))->integer() == 3);
-static_assert(!divide(seven, EvaluatedNumber(3)) && !EvaluatedNumber().negated());
+static_assert(!divide(seven, EvaluatedNumber(3)) && !detail::negated(EvaluatedNumber()));
 static_assert(sizeof(EvaluatedNumber) <= 16);
 
 BOOST_AUTO_TEST_SUITE(evaluate_number)
@@ -81,7 +83,7 @@ BOOST_AUTO_TEST_CASE(exact_results_are_calculated) {
   BOOST_TEST(text_of(divide(number_of("1"), number_of("10"))) == "0.1");
   BOOST_TEST(text_of(remainder(number_of("-7"), number_of("3"))) == "-1");
   BOOST_TEST(text_of(remainder(number_of("7"), number_of("0"))) == "7");
-  BOOST_TEST(text_of(number_of("0.1").negated()) == "-0.1");
+  BOOST_TEST(text_of(detail::negated(number_of("0.1"))) == "-0.1");
 }
 
 BOOST_AUTO_TEST_CASE(rounding_needs_the_library) {
@@ -106,7 +108,7 @@ BOOST_AUTO_TEST_CASE(nothing_overflows) {
 BOOST_AUTO_TEST_CASE(zero_has_a_sign) {
   const WithoutLibrary unlinked;
   const EvaluatedNumber zero(0);
-  const EvaluatedNumber minus = zero.negated().value();
+  const EvaluatedNumber minus = detail::negated(zero).value();
   BOOST_TEST((minus == zero && minus.is_zero() && !minus.is_negative()));
   BOOST_TEST(text_of(multiply(zero, number_of("-1"))) == "-0");
   BOOST_TEST(text_of(multiply(number_of("0.1"), minus)) == "-0");

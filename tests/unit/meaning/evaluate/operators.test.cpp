@@ -85,7 +85,7 @@ BOOST_AUTO_TEST_CASE(fractions_that_print_alike_are_equal, *needs_linked_librari
 
 BOOST_AUTO_TEST_CASE(long_numbers_cost_more_of_the_budget, *needs_linked_libraries()) {
   const auto fits_budget = [](std::string_view expression) {
-    EvaluationScope scope;
+    tfpp::detail::EvaluationHooks scope;
     EvaluationBudget budget(30);
     const ParsedSyntax parsed = parse_expression(expression);
     return evaluate(parsed.tree(), expression, scope, budget).ok() && !budget.is_exhausted();
@@ -100,9 +100,12 @@ BOOST_AUTO_TEST_CASE(a_converted_collection_is_never_a_number) {
 }
 
 BOOST_AUTO_TEST_CASE(marks_go_from_operands_to_results) {
-  BOOST_TEST((evaluated("${sensitive(1) + 2}").value.marks() == EvaluatedMarks::sensitive));
-  BOOST_TEST((evaluated("${[sensitive(1)] == 2}").value.marks() == EvaluatedMarks::sensitive));
-  BOOST_TEST((evaluated("${sensitive(1) < 2}").value.marks() == EvaluatedMarks::sensitive));
+  BOOST_TEST((detail::marks_of(evaluated("${sensitive(1) + 2}").value) ==
+              tfpp::detail::EvaluatedMarks::sensitive));
+  BOOST_TEST((detail::marks_of(evaluated("${[sensitive(1)] == 2}").value) ==
+              tfpp::detail::EvaluatedMarks::sensitive));
+  BOOST_TEST((detail::marks_of(evaluated("${sensitive(1) < 2}").value) ==
+              tfpp::detail::EvaluatedMarks::sensitive));
 }
 
 BOOST_AUTO_TEST_CASE(the_bounds_of_an_unknown_number_can_decide_a_comparison) {
@@ -124,15 +127,20 @@ BOOST_AUTO_TEST_CASE(with_short_circuiting_one_known_operand_can_decide) {
   BOOST_TEST(yields("[[][0]] || true", scope) == "unknown(bool)");
   for (const std::string_view text :
        {"${true || sensitive(local.a)}", "${sensitive(local.a) && true}"})
-    BOOST_TEST((evaluated(text, scope).value.marks() == EvaluatedMarks::sensitive), text);
+    BOOST_TEST(
+        (detail::marks_of(evaluated(text, scope).value) == tfpp::detail::EvaluatedMarks::sensitive),
+        text);
 }
 
 BOOST_AUTO_TEST_CASE(logic_keeps_values_and_marks) {
   BOOST_TEST(yields("sensitive(true) || false") == "true");
-  BOOST_TEST((evaluated("${sensitive(true) && true}").value.marks() == EvaluatedMarks::sensitive));
+  BOOST_TEST((detail::marks_of(evaluated("${sensitive(true) && true}").value) ==
+              tfpp::detail::EvaluatedMarks::sensitive));
   BOOST_TEST(yields("true || false") == "true");
-  BOOST_TEST((evaluated("${!sensitive(true)}").value.marks() == EvaluatedMarks::sensitive));
-  BOOST_TEST((evaluated("${-sensitive(1)}").value.marks() == EvaluatedMarks::sensitive));
+  BOOST_TEST((detail::marks_of(evaluated("${!sensitive(true)}").value) ==
+              tfpp::detail::EvaluatedMarks::sensitive));
+  BOOST_TEST((detail::marks_of(evaluated("${-sensitive(1)}").value) ==
+              tfpp::detail::EvaluatedMarks::sensitive));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

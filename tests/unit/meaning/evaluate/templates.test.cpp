@@ -45,7 +45,8 @@ BOOST_AUTO_TEST_CASE(directives_have_the_errors_of_expressions) {
 }
 
 BOOST_AUTO_TEST_CASE(a_template_has_the_marks_of_its_parts) {
-  BOOST_TEST((evaluated("a${sensitive(\"b\")}").value.marks() == EvaluatedMarks::sensitive));
+  BOOST_TEST((detail::marks_of(evaluated("a${sensitive(\"b\")}").value) ==
+              tfpp::detail::EvaluatedMarks::sensitive));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

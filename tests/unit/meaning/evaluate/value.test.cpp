@@ -78,12 +78,13 @@ BOOST_AUTO_TEST_CASE(a_list_with_an_unknown_part_is_known_but_not_wholly) {
 }
 
 BOOST_AUTO_TEST_CASE(marks_stay_where_they_are_except_in_sets) {
-  const Value secret = text("a").with_marks(EvaluatedMarks::sensitive);
+  const Value secret = detail::with_marks(text("a"), tfpp::detail::EvaluatedMarks::sensitive);
   const Value tuple = Value::tuple({secret});
-  BOOST_TEST((tuple.marks() == EvaluatedMarks::none));
-  BOOST_TEST((tuple.deep_marks() == EvaluatedMarks::sensitive));
-  BOOST_TEST((Value::set(EvaluatedType::string(), {secret}).marks() == EvaluatedMarks::sensitive));
-  BOOST_TEST((secret.unmarked().marks() == EvaluatedMarks::none));
+  BOOST_TEST((detail::marks_of(tuple) == tfpp::detail::EvaluatedMarks::none));
+  BOOST_TEST((detail::deep_marks_of(tuple) == tfpp::detail::EvaluatedMarks::sensitive));
+  BOOST_TEST((detail::marks_of(Value::set(EvaluatedType::string(), {secret})) ==
+              tfpp::detail::EvaluatedMarks::sensitive));
+  BOOST_TEST((detail::marks_of(detail::unmarked(secret)) == tfpp::detail::EvaluatedMarks::none));
 }
 
 BOOST_AUTO_TEST_CASE(equality_is_typed) {

@@ -25,7 +25,7 @@ std::string yields_json(std::string_view json, std::string_view block = "output"
   const auto loaded = load(file);
   BOOST_REQUIRE(loaded);
   const Document& document = *loaded;
-  EvaluationScope nothing;
+  tfpp::detail::EvaluationHooks nothing;
   const EvaluatedArgument result = detail::evaluate_value(
       document.at(block == "output" ? "output.o" : "var.o").get(argument), nothing);
   if (result.ok()) return native_text(result.value).value_or("?");
@@ -73,7 +73,7 @@ BOOST_AUTO_TEST_CASE(a_duplicate_points_to_the_earlier_key) {
   const auto loaded = load(R"({"output": {"o": {"value": {"a": 1, "${\"a\"}": 2}}}})");
   BOOST_REQUIRE(loaded);
   const Document& document = *loaded;
-  EvaluationScope nothing;
+  tfpp::detail::EvaluationHooks nothing;
   const EvaluatedArgument result =
       detail::evaluate_value(document.at("output.o").get("value"), nothing);
   BOOST_REQUIRE(result.problems.size() == 1U);
@@ -85,7 +85,7 @@ BOOST_AUTO_TEST_CASE(a_duplicate_points_to_the_earlier_key) {
 }
 
 BOOST_AUTO_TEST_CASE(a_missing_value_evaluates_to_nothing) {
-  EvaluationScope nothing;
+  tfpp::detail::EvaluationHooks nothing;
   const EvaluatedArgument result = detail::evaluate_value(ValueReader(), nothing);
   BOOST_TEST(result.ok());
   BOOST_TEST(!result.value.is_known());

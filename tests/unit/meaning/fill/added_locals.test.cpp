@@ -139,16 +139,16 @@ BOOST_AUTO_TEST_CASE(a_moved_local_value_goes_with_its_last_use) {
   BOOST_TEST(other.empty());
 }
 
-BOOST_AUTO_TEST_CASE(a_program_may_still_erase_or_move_the_local_value_itself) {
+BOOST_AUTO_TEST_CASE(a_local_value_that_went_with_its_resource_cannot_be_erased_or_moved_again) {
   const std::string local = "local.hub_id_for_aws_vpc_given";
   Document doc = with_hub();
   erase_by_condition(doc, given);
-  BOOST_TEST(doc.erase(hub).erase(local).empty());
-  BOOST_CHECK_THROW(doc.erase("local.hub_id_for_aws_vpc_other"), Error);
+  BOOST_TEST(doc.erase(hub).empty());
+  BOOST_CHECK_THROW(doc.erase(local), Error);
   doc = with_hub(in_check);
   Document other;
   move_block(doc, "check.c", other);
-  move_block(doc, local, other);
+  BOOST_CHECK_THROW(move_block(doc, local, other), Error);
   BOOST_TEST(errors_in(doc, other) == "");
 }
 

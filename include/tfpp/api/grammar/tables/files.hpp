@@ -61,7 +61,7 @@ inline constexpr BlockType query_file{
     .number = 10,
 };
 
-/// Internal. Every row, in the order of `BlockType::number`.
+/// @private Every row, in the order of `BlockType::number`.
 inline constexpr const BlockType* all_rows[] = {&moved_block,
                                                 &removed_lifecycle_block,
                                                 &removed_block,
@@ -144,7 +144,7 @@ inline constexpr const BlockType* all_rows[] = {&moved_block,
                                                 &module_lifecycle_block,
                                                 &module_block};
 
-/// Internal. Returns this binary's copy of a stored row, for programs that compare its address.
+/// @private Returns this binary's copy of a stored row, for programs that compare its address.
 inline const BlockType& own_row(const BlockType& row) noexcept { return *all_rows[row.number - 1]; }
 
 }  // namespace grammar

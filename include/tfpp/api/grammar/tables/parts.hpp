@@ -104,7 +104,7 @@ inline constexpr BlockType unplaced_body{
     .number = 19,
 };
 
-/// Internal. The row of a moved-from block. It allows nothing.
+/// The row of a moved-from block. It allows nothing.
 inline constexpr BlockType moved_from_row{
     .name = ""sv,
     .number = 20,

@@ -135,7 +135,7 @@ class CauseNotes {
     const auto [at, is_new] = numbers_.try_emplace({traced.causes.flags, traced.causes.notes},
                                                    static_cast<std::uint32_t>(origins_.size() + 1));
     if (is_new) origins_.push_back(traced.causes);
-    traced.value.set_origin(at->second);
+    Access::set_origin(traced.value, at->second);
   }
 
   /// Narrows `all` to the causes of `value`. Returns `all` if the value is large, or if one of its
@@ -150,8 +150,9 @@ class CauseNotes {
   bool add_origins(Causes& own, const EvaluatedValue& value, std::size_t& steps) const {
     if (value.is_wholly_known()) return true;
     if (!value.is_known()) {
-      const bool is_recorded = value.origin() != 0 && value.origin() <= origins_.size();
-      if (is_recorded) own.add(origins_[value.origin() - 1]);
+      const bool is_recorded =
+          Access::origin(value) != 0 && Access::origin(value) <= origins_.size();
+      if (is_recorded) own.add(origins_[Access::origin(value) - 1]);
       return is_recorded;
     }
     if (value.size() > steps) return false;

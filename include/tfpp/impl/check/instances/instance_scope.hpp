@@ -149,7 +149,7 @@ class InstanceScope : public ForwardingScope {
                                    ? key_of(*step.begin())
                                    : EvaluatedValue::string(step.text());
     const std::size_t index =
-        key.marks() == EvaluatedMarks::none ? list.find(key) : list.all.size();
+        marks_of(key) == EvaluatedMarks::none ? list.find(key) : list.all.size();
     if (index == list.all.size()) return {collection(tree_, block, name), rest.taken};
     return in_instance(block, index, rest.after());
   }

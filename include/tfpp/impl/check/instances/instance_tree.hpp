@@ -18,7 +18,7 @@ namespace tfpp::detail {
 
 /// @pre `causes.is_unknown_in_real_plan()`
 inline Finding needed_early(const Rule& rule, const ValueReader& source, const Causes& causes) {
-  return {rule, joined({"Terraform needs ", source.place().name, " to plan, but it depends on ",
+  return {rule, joined({"Terraform needs ", place_of(source).name, " to plan, but it depends on ",
                         causes.late_source(), causes.notes.empty() ? "" : ": ",
                         text::printable(causes.text()),
                         ". Derive it from values that are known earlier."})};
@@ -65,10 +65,10 @@ class InstanceTree {
 
   /// Returns the instances of a merged block. In a cycle, they are unknown.
   BlockInstances& instances(ModuleInstance& module, const BlockView& block) {
-    auto known = module.blocks.find(block.node());
+    auto known = module.blocks.find(node_of(block));
     if (known == module.blocks.end()) {
       const SchemaItem schema = module.facts.module.schemas().of(block);
-      known = module.blocks.emplace(block.node(), BlockInstances{module, block, schema}).first;
+      known = module.blocks.emplace(node_of(block), BlockInstances{module, block, schema}).first;
     }
     BlockInstances& all = known->second;
     if (!ensure(all.state, all.site(), [this, &all] { expand(all); })) all.causes = {Causes::error};
@@ -85,20 +85,20 @@ class InstanceTree {
   Traced local(ModuleInstance& module, std::string_view name) {
     const ValueReader source = module.facts.scope.local_source(name);
     if (!source) return Traced::failed();
-    const Site site{&module, {}, source.place().name};
-    return once(module.values[source.node()], site,
+    const Site site{&module, {}, place_of(source).name};
+    return once(module.values[node_of(source)], site,
                 [this, site, source] { return evaluate(site, source); });
   }
 
   Traced variable(ModuleInstance& module, const BlockView& block) {
     const Site site = module.site(block);
-    return once(module.values[block.node()], site,
+    return once(module.values[node_of(block)], site,
                 [this, site] { return accepted(site, bound(site)); });
   }
 
   Traced output(ModuleInstance& module, const BlockView& block) {
     const Site site = module.site(block);
-    return once(module.values[block.node()], site, [this, site] { return exported(site); });
+    return once(module.values[node_of(block)], site, [this, site] { return exported(site); });
   }
 
   /// Reports a problem with the value of a variable at the place that gives it.
@@ -106,7 +106,7 @@ class InstanceTree {
   void reject(const Site& site, Finding finding, const EvaluatedValue& value,
               NodeRef error_message = {}) {
     const bool is_secret =
-        is_secret_variable(site.block) || value.deep_marks() != EvaluatedMarks::none;
+        is_secret_variable(site.block) || deep_marks_of(value) != EvaluatedMarks::none;
     report(site, {std::move(finding), place_of_value(site), {}, {}, is_secret, error_message});
   }
 
@@ -183,12 +183,12 @@ class InstanceTree {
 
   /// Returns whether Terraform, too, sees a mark that a part of `value` has.
   [[nodiscard]] virtual bool is_marked(const EvaluatedValue& value, EvaluatedMarks mark) const {
-    return has_mark(value.deep_marks(), mark);
+    return has_mark(deep_marks_of(value), mark);
   }
 
   /// Gives the value of a variable its declared type and marks.
   virtual Traced accepted(const Site& site, Traced given) {
-    const EvaluatedValue value = given.value.with_marks(declared_marks(site.block));
+    const EvaluatedValue value = with_marks(given.value, declared_marks(site.block));
     const Converted result = typed(site, value);
     const BlockInstances* const call = site.module->call;
     if (!result.ok()) {
@@ -210,21 +210,21 @@ class InstanceTree {
   virtual Traced exported(const Site& site) {
     const ValueReader source = site.block.get("value");
     Traced given = evaluate(site, source);
-    const EvaluatedValue value = given.value.with_marks(declared_marks(site.block));
+    const EvaluatedValue value = with_marks(given.value, declared_marks(site.block));
     const Converted result = typed(site, value);
     const bool is_root = site.module->call == nullptr;
     std::optional<CheckProblem> problem;
     if (!result.ok()) {
       problem = {wrong_output_type(site.block, result), part_of(source)};
-      problem->hides_source = value.deep_marks() != EvaluatedMarks::none;
+      problem->hides_source = deep_marks_of(value) != EvaluatedMarks::none;
     } else if (is_marked(result.value, EvaluatedMarks::ephemeral) ||
                (is_root && (given.causes.has(Causes::secret) ||
                             is_marked(result.value, EvaluatedMarks::sensitive)))) {
       problem =
           output_mark_problem(site.module->facts.module, is_root, site.block, source, result.value);
     }
-    if (!is_root && has_mark(value.marks(), EvaluatedMarks::sensitive) &&
-        !has_mark(given.value.marks(), EvaluatedMarks::sensitive)) {
+    if (!is_root && has_mark(marks_of(value), EvaluatedMarks::sensitive) &&
+        !has_mark(marks_of(given.value), EvaluatedMarks::sensitive)) {
       given.causes.flags |= Causes::secret;
       note_secret_output(site.module->facts.module);
     }
@@ -242,7 +242,7 @@ class InstanceTree {
     const TypeConstraint& constraint = site.module->facts.constraint(site.block);
     if (constraint.type().is_dynamic() || value.type() == constraint.type()) return {value, {}};
     Converted result = spend(value.weight(), site) ? constraint.convert(value) : Converted();
-    result.value = result.value.with_marks(value.marks());
+    result.value = with_marks(result.value, marks_of(value));
     return result;
   }
 
@@ -278,18 +278,18 @@ class InstanceTree {
     const Site site = block.site();
     const ValueReader source = InstanceList::source_in(block.block);
     Traced all = source ? evaluate(site, source) : Traced();
-    const bool is_secret = all.value.deep_marks() != EvaluatedMarks::none;
+    const bool is_secret = deep_marks_of(all.value) != EvaluatedMarks::none;
     if (!is_marked(all.value, EvaluatedMarks::sensitive) &&
         !is_marked(all.value, EvaluatedMarks::ephemeral))
-      all.value = all.value.unmarked();
+      all.value = unmarked(all.value);
     std::optional<Finding> problem;
     if (source)
       problem =
-          InstanceList::problem_of(block.module.facts.module, source.place().role(), all.value);
-    if (problem && may_drop_marks_ && has_mark(all.value.marks(), EvaluatedMarks::sensitive) &&
-        !has_mark(all.value.marks(), EvaluatedMarks::ephemeral) &&
-        !InstanceList::problem_of(block.module.facts.module, source.place().role(),
-                                  all.value.unmarked())) {
+          InstanceList::problem_of(block.module.facts.module, place_of(source).role(), all.value);
+    if (problem && may_drop_marks_ && has_mark(marks_of(all.value), EvaluatedMarks::sensitive) &&
+        !has_mark(marks_of(all.value), EvaluatedMarks::ephemeral) &&
+        !InstanceList::problem_of(block.module.facts.module, place_of(source).role(),
+                                  unmarked(all.value))) {
       problem->severity = Severity::warning;
       problem->detail += " This version of Terraform may show it instead of failing.";
       // Instances would show the secret in their addresses.

@@ -68,11 +68,11 @@ struct InstanceList {
   /// `admits(their number)`.
   static InstanceList of(const ValueReader& source, const EvaluatedValue& value,
                          FunctionRef<bool(std::size_t)> admits) {
-    if (source && source.place().role() == grammar::Role::count) {
+    if (source && place_of(source).role() == grammar::Role::count) {
       const std::optional<std::size_t> count = count_of(value);
       return count && admits(*count) ? counted(*count) : unknown(Kind::by_count);
     }
-    if (source && source.place().role() != grammar::Role::enabled)
+    if (source && place_of(source).role() != grammar::Role::enabled)
       return admits(value.size()) ? keyed(value) : unknown(Kind::by_for_each);
     const EvaluatedValue is_on =
         source ? convert(value, EvaluatedType::boolean()).value : EvaluatedValue::boolean(true);
@@ -108,7 +108,7 @@ struct InstanceList {
   /// Returns the instances for a `for_each`. They are unknown if it is invalid.
   static InstanceList keyed(const EvaluatedValue& value) {
     const bool is_set = value.kind() == EvaluatedKind::set;
-    if (!value.has_content() || value.marks() != EvaluatedMarks::none ||
+    if (!value.has_content() || marks_of(value) != EvaluatedMarks::none ||
         value.type().is_primitive() || (value.type().is_sequence() && !is_set))
       return unknown(Kind::by_for_each);
     InstanceList list{Kind::by_for_each};
@@ -160,7 +160,7 @@ inline EvaluatedValue iterator_at(const EvaluatedValue& all, std::size_t i) {
   const EvaluatedValue key = all.kind() == EvaluatedKind::set ? element
                              : all.type().is_sequence()       ? EvaluatedValue::count(i)
                                                               : EvaluatedValue::string(all.key(i));
-  return EvaluatedValue::object({{"key", key}, {"value", element}}).with_marks(all.marks());
+  return with_marks(EvaluatedValue::object({{"key", key}, {"value", element}}), marks_of(all));
 }
 
 /// Returns the address of a block, without an instance key.

@@ -28,7 +28,7 @@ class ModuleFacts {
         blocks(checked.merged().blocks()) {}
 
   const TypeConstraint& constraint(const BlockView& block) {
-    const TypeConstraint*& known = constraints_[block.node()];
+    const TypeConstraint*& known = constraints_[node_of(block)];
     if (known == nullptr) known = &module.constraint(block.get("type"));
     return *known;
   }
@@ -49,9 +49,9 @@ class ModuleFacts {
     if (!block || block.label_count() == 0 || !is_within(part, part_of(block)) ||
         module.around(part).block())
       return part;
-    if (!originals_.contains(block.node())) find_originals(block);
+    if (!originals_.contains(node_of(block))) find_originals(block);
     const auto found = originals_.find(part.node);
-    return found == originals_.end() ? DocumentPart{originals_[block.node()]}
+    return found == originals_.end() ? DocumentPart{originals_[node_of(block)]}
                                      : DocumentPart{found->second, part.offset, part.size};
   }
 
@@ -88,14 +88,14 @@ class ModuleFacts {
   void find_originals(const BlockView& merged) {
     std::map<std::pair<std::string, bool>, NodeRef> by_path;
     for (const BlockView& block : sources()[key_of(merged)]) {
-      originals_.emplace(merged.node(), block.node());
+      originals_.emplace(node_of(merged), node_of(block));
       for_each_value_in(block, [&](const ValuePosition& at) {
-        by_path[{std::string(at.path), at.is_key}] = at.value.node();
+        by_path[{std::string(at.path), at.is_key}] = node_of(at.value);
       });
     }
     for_each_value_in(merged, [&](const ValuePosition& at) {
       const auto found = by_path.find({std::string(at.path), at.is_key});
-      if (found != by_path.end()) originals_.emplace(at.value.node(), found->second);
+      if (found != by_path.end()) originals_.emplace(node_of(at.value), found->second);
     });
   }
 

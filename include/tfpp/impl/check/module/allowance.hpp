@@ -16,10 +16,10 @@ namespace tfpp::detail {
 class BudgetShare {
  public:
   BudgetShare(EvaluationBudget& whole, std::size_t most) noexcept
-      : whole_(whole), size_((std::min)(whole.left(), most)), own_(size_) {}
+      : whole_(whole), size_((std::min)(Access::left(whole), most)), own_(size_) {}
   BudgetShare(const BudgetShare&) = delete;
   BudgetShare& operator=(const BudgetShare&) = delete;
-  ~BudgetShare() { whole_.spend(size_ - own_.left()); }
+  ~BudgetShare() { whole_.spend(size_ - Access::left(own_)); }
 
   [[nodiscard]] EvaluationBudget& budget() noexcept { return own_; }
 

@@ -36,7 +36,7 @@ class RootValues {
 
   /// Returns whether a later file replaces a value of `file`.
   [[nodiscard]] bool replace(const Document& file, const ArgumentView& value) const {
-    return is_loaded(file) && get(value.name).node() != value.value.node();
+    return is_loaded(file) && node_of(get(value.name)) != node_of(value.value);
   }
 
  private:
@@ -68,7 +68,7 @@ class CallValues {
  public:
   CallValues() = default;
   CallValues(const CheckedModule& module, const BlockView& call) {
-    call.for_each_argument([&](std::string_view name, const ValueReader& value) {
+    Access::for_each_argument(call, [&](std::string_view name, const ValueReader& value) {
       // In an older version, the name of a meta-argument may set a variable.
       const grammar::Argument* const listed = grammar::find_argument(grammar::module_block, name);
       if (listed == nullptr || !module.has(listed->since)) values_.emplace(name, value);

@@ -40,9 +40,9 @@ inline std::optional<CheckProblem> output_mark_problem(const CheckedModule& modu
                                                        const BlockView& output,
                                                        const ValueReader& source,
                                                        const EvaluatedValue& value) {
-  if (value.deep_marks() == EvaluatedMarks::none) return std::nullopt;
+  if (deep_marks_of(value) == EvaluatedMarks::none) return std::nullopt;
   const BlockView merged = module.merged_block(output);
-  if (is_root && has_mark(value.deep_marks(), EvaluatedMarks::sensitive) &&
+  if (is_root && has_mark(deep_marks_of(value), EvaluatedMarks::sensitive) &&
       !is_flag_set(merged, "sensitive")) {
     return CheckProblem{{rules::sensitive_output,
                          joined({output.address(),
@@ -51,7 +51,7 @@ inline std::optional<CheckProblem> output_mark_problem(const CheckedModule& modu
                         part_of(output)};
   }
   // OpenTofu does not look at the parts of the value.
-  const EvaluatedMarks marks = module.is_for_opentofu() ? value.marks() : value.deep_marks();
+  const EvaluatedMarks marks = module.is_for_opentofu() ? marks_of(value) : deep_marks_of(value);
   if (!has_mark(marks, EvaluatedMarks::ephemeral) || is_flag_set(merged, "ephemeral"))
     return std::nullopt;
   return CheckProblem{{rules::ephemeral_value, ephemeral_summary(module, "Output"),
@@ -65,7 +65,7 @@ inline std::optional<CheckProblem> output_mark_problem(const CheckedModule& modu
 inline void note_quoted_keys(Finding& finding, const TypeConstraint& constraint,
                              const EvaluatedValue& value) {
   const Converted shown = constraint.convert(value);
-  const Converted hidden = constraint.convert(value.with_marks(EvaluatedMarks::sensitive));
+  const Converted hidden = constraint.convert(with_marks(value, EvaluatedMarks::sensitive));
   if (shown.ok() || hidden.ok() || shown.problem->text() == hidden.problem->text()) return;
   SecretWording{shown.problem->text(), hidden.problem->text()}.attach_to(finding);
 }
@@ -97,8 +97,8 @@ inline Finding wrong_output_type(const BlockView& output, const Converted& conve
 /// Returns whether a part of a value has `mark` in Terraform too. A value of unknown type may have
 /// a mark that Terraform gives only to a part that is not read.
 inline bool is_surely_marked(const EvaluatedValue& value, EvaluatedMarks mark) {
-  if (!has_mark(value.deep_marks(), mark)) return false;
-  if (has_mark(value.marks(), mark)) return value.is_known() || !value.type().is_dynamic();
+  if (!has_mark(deep_marks_of(value), mark)) return false;
+  if (has_mark(marks_of(value), mark)) return value.is_known() || !value.type().is_dynamic();
   for (const EvaluatedValue& element : value.elements())
     if (is_surely_marked(element, mark)) return true;
   return false;

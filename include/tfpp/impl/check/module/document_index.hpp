@@ -27,8 +27,8 @@ class DocumentIndex {
 
   /// @param document must outlive this object
   void add(const Document& document) {
-    if (!document.tape().empty()) starts_.emplace(document.tape().cursor(), &document);
-    if (!document.header().empty()) starts_.emplace(document.header().cursor(), &document);
+    if (!tape_of(document).empty()) starts_.emplace(tape_of(document).cursor(), &document);
+    if (!header_of(document).empty()) starts_.emplace(header_of(document).cursor(), &document);
   }
 
   [[nodiscard]] Found find(NodeRef node) const {

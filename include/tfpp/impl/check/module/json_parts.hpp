@@ -22,17 +22,17 @@ class JsonParts {
  public:
   /// Returns what an unknown string encodes, or nothing if its known parts do not tell.
   static std::optional<EvaluatedValue> content_of(const EvaluatedValue& text) {
-    if (const EvaluatedValue* const content = text.json_content())
-      return content->with_marks(text.marks());
-    const EvaluatedValue* const parts = text.text_parts();
+    if (const EvaluatedValue* const content = Access::json_content(text))
+      return with_marks(*content, marks_of(text));
+    const EvaluatedValue* const parts = Access::text_parts(text);
     if (parts == nullptr) return std::nullopt;
     JsonParts json;
     for (const EvaluatedValue& part : parts->elements())
       part.is_known() ? json.add_text(part.as_string()) : json.add_unknown(part);
     const ParsedValue parsed = parse_value(json.text_, reading);
     if (!parsed) return std::nullopt;
-    return json.value_of(ValueReader(parsed.value(), {{}, {}, reading}))
-        .with_marks(text.marks() | parts->marks());
+    return with_marks(json.value_of(ValueReader(parsed.value(), {{}, {}, reading})),
+                      marks_of(text) | marks_of(*parts));
   }
 
  private:
@@ -72,7 +72,7 @@ class JsonParts {
 
   void add_unknown(const EvaluatedValue& part) {
     if (is_in_string_) return add_hole({{}, true});
-    const EvaluatedValue* const content = part.json_content();
+    const EvaluatedValue* const content = Access::json_content(part);
     if (content != nullptr || follows_colon_ || open_.empty()) {
       add_hole({content != nullptr ? *content : EvaluatedValue()});
     } else {
@@ -95,7 +95,7 @@ class JsonParts {
       for (const ValueReader element : json) elements.push_back(value_of(element));
       return EvaluatedValue::tuple(std::move(elements));
     }
-    EvaluationScope constants;
+    EvaluationHooks constants;
     if (!json.is_object()) return evaluate_value(json, constants).value;
     std::vector<EvaluatedValue::Member> members;
     for (const ObjectMember& member : json.members()) {

@@ -205,9 +205,11 @@ struct CheckedExpression {
 
   [[nodiscard]] const BlockView& block() const noexcept { return position.block; }
   /// Returns the name of the enclosing argument.
-  [[nodiscard]] std::string_view argument() const noexcept { return position.value.place().name; }
-  [[nodiscard]] grammar::Role argument_role() const { return position.value.place().role(); }
-  [[nodiscard]] grammar::Reading reading() const noexcept { return position.value.place().reading; }
+  [[nodiscard]] std::string_view argument() const noexcept { return place_of(position.value).name; }
+  [[nodiscard]] grammar::Role argument_role() const { return place_of(position.value).role(); }
+  [[nodiscard]] grammar::Reading reading() const noexcept {
+    return place_of(position.value).reading;
+  }
   /// Returns whether the expression is in the argument `name` of the top-level block itself.
   [[nodiscard]] bool is_argument_of_top(std::string_view name) const noexcept {
     return position.nested.empty() && argument() == name;

@@ -84,7 +84,7 @@ TFPP_INLINE const CheckedModule::ScopedData* CheckedModule::find_scoped_data(
 }
 
 TFPP_INLINE BlockView CheckedModule::merged_block(const BlockView& block) const {
-  if (block.label_count() == 0 || merged_.tape().holds(block.node())) return block;
+  if (block.label_count() == 0 || tape_of(merged_).holds(node_of(block))) return block;
   if (block.type() == grammar::provider_block.name) {
     // A test file has providers of its own.
     const BlockView found = find_provider(ProviderName{block.label(0), alias_of(block)});
@@ -95,7 +95,7 @@ TFPP_INLINE BlockView CheckedModule::merged_block(const BlockView& block) const 
 }
 
 TFPP_INLINE CheckedModule::Repetition CheckedModule::repetition_of(const BlockView& block) const {
-  const auto [known, is_new] = repetitions_.try_emplace(block.node());
+  const auto [known, is_new] = repetitions_.try_emplace(node_of(block));
   if (is_new) known->second = {block.get("count").exists(), block.get("for_each").exists()};
   return known->second;
 }

@@ -120,7 +120,7 @@ class NullSearch {
   bool in_value(const ValueReader& value, Site site, const Sought& sought) {
     if (!value || (only_plain_ && sought)) return false;
     const auto [entry, is_new] =
-        seen_.try_emplace({site.module, value.node().id(), sought, sought ? site.steps : 0});
+        seen_.try_emplace({site.module, node_of(value).id(), sought, sought ? site.steps : 0});
     if (!is_new) return entry->second;
     added_.push_back(entry);
     return entry->second = in_new_value(value, std::move(site), sought);
@@ -251,12 +251,11 @@ class NullSearch {
     if (steps.empty()) return false;
     const std::string_view name = steps.front().text();
     const Sought sought = steps.size() > 1 ? through(steps.back(), outer) : outer;
-    if (only_plain_ && sought && root != "module" && root != grammar::data_resource_type)
-      return false;
+    if (only_plain_ && sought && root != "module" && root != data_resource_type) return false;
     const Document& module = *site.module->document;
     const BlockFinder finder(module);
     site.steps = (outer ? site.steps : 0) + steps.size() - 1;
-    if (root == grammar::data_block.name && steps.size() > 1 && grammar::reads_root_outputs(name))
+    if (root == grammar::data_block.name && steps.size() > 1 && reads_root_outputs(name))
       return is_within_output(finder.view(finder.find(root, {name, steps[1].text()})),
                               site.steps - 1);
     site.steps = (std::min)(site.steps + (root == "each" ? 1 : 0), many_steps);
@@ -331,15 +330,14 @@ class NullSearch {
     const ModuleSchemas* const schemas = schemas_of(DocumentAccess::source(*site.module->document));
     const SchemaItem item =
         schemas == nullptr ? SchemaItem() : schemas->of(site.block)[steps[at].text()];
-    const bool is_input = site.block.label(0) == grammar::data_resource_type &&
-                          (steps[at].text() == grammar::data_resource_input ||
-                           steps[at].text() == grammar::data_resource_output);
+    const bool is_input =
+        site.block.label(0) == data_resource_type &&
+        (steps[at].text() == data_resource_input || steps[at].text() == data_resource_output);
     if (!only_plain_ && !item.is_required() && steps[at].text() != "id" &&
         may_keep_imported_values(site))
       return true;
     if (!is_input && (item.is_computed() || item.is_required())) return false;
-    const ValueReader value =
-        site.block.get(is_input ? grammar::data_resource_input : steps[at].text());
+    const ValueReader value = site.block.get(is_input ? data_resource_input : steps[at].text());
     depends_on_origin_ = depends_on_origin_ || (!item && !value && !is_input);
     // Without a schema, another block of the type shows that it is an argument.
     const bool is_argument =

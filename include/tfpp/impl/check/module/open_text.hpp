@@ -13,7 +13,7 @@ namespace tfpp::detail {
 
 /// Parses a stored expression or template.
 inline ParsedSyntax parse_stored(const ValueReader& expression) {
-  const ValueRef node = expression.node();
+  const ValueRef node = node_of(expression);
   return node.is_text() || node.is_template() ? parse_template(node.text())
                                               : parse_expression(node.text());
 }

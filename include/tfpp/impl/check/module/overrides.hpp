@@ -35,7 +35,7 @@ class Overrides {
 
   /// Returns whether this is the last override of its base block.
   [[nodiscard]] bool is_last(const BlockView& block) const {
-    return find(block, "") == block.node();
+    return find(block, "") == node_of(block);
   }
   /// Returns the effective value of an argument, from whichever file sets it last.
   [[nodiscard]] ValueReader get(const BlockView& block, std::string_view argument) const;
@@ -45,7 +45,7 @@ class Overrides {
   }
   /// Returns whether nested blocks of this type are merged rather than replaced.
   static bool is_merged(const grammar::BlockType& row) noexcept {
-    return grammar::nested_block_override(row) == grammar::OverrideEffect::merges;
+    return nested_block_override(row) == OverrideEffect::merges;
   }
 
  private:

@@ -14,7 +14,7 @@ TFPP_INLINE Overrides::Overrides(const CheckedModule& module) {
   for (const CheckedFile& file : module.files()) {
     if (!file.is_override) continue;
     for (const BlockView& block : file.document->blocks()) {
-      last_[key(block, "")] = block.node();
+      last_[key(block, "")] = node_of(block);
       blocks_[block.address()].push_back(block);
       add(block, block);
       for (const ArgumentView& argument : block.arguments())
@@ -25,7 +25,7 @@ TFPP_INLINE Overrides::Overrides(const CheckedModule& module) {
 
 TFPP_INLINE bool Overrides::replace(const BlockView& block, std::string_view item) const {
   const NodeRef last = find(block, item);
-  return last && last != block.node();
+  return last && last != node_of(block);
 }
 
 TFPP_INLINE bool Overrides::replace(const ValuePosition& position) const {
@@ -33,9 +33,8 @@ TFPP_INLINE bool Overrides::replace(const ValuePosition& position) const {
   for (const BlockView& nested : position.nested) {
     if (!is_merged(nested.row())) return replace(position.block, name_of(nested));
   }
-  const std::string_view name = position.value.place().name;
-  return grammar::argument_override(position.block.row(), name).effect !=
-             grammar::OverrideEffect::rejected &&
+  const std::string_view name = place_of(position.value).name;
+  return argument_override(position.block.row(), name).effect != OverrideEffect::rejected &&
          replace(position.block, name);
 }
 
@@ -66,14 +65,14 @@ TFPP_INLINE NodeRef Overrides::find(const BlockView& block, std::string_view ite
 TFPP_INLINE void Overrides::add(const BlockView& block, const BlockView& body) {
   for_each_item_in(body, [&](const ItemView& item) {
     if (item.is_argument()) {
-      last_[key(block, item.name())] = block.node();
+      last_[key(block, item.name())] = node_of(block);
       return;
     }
     const BlockView nested = item.block();
     if (is_merged(nested.row())) {
       add(block, nested);
-    } else if (grammar::nested_block_override(nested.row()) != grammar::OverrideEffect::rejected) {
-      last_[key(block, name_of(nested))] = block.node();
+    } else if (nested_block_override(nested.row()) != OverrideEffect::rejected) {
+      last_[key(block, name_of(nested))] = node_of(block);
     }
   });
 }

@@ -80,7 +80,7 @@ class PlanKnowledge {
   EvaluatedValue value_of(const ValueReader& value, std::size_t begin, std::size_t end) {
     const std::string_view text = text_in(value).substr(begin, end - begin);
     const ParsedSyntax parsed = parse_expression(text);
-    return parsed.ok() ? tfpp::evaluate(parsed.tree(), text, scope_, scope_.budget()).value
+    return parsed.ok() ? detail::evaluate(parsed.tree(), text, scope_, scope_.budget()).value
                        : EvaluatedValue();
   }
 

@@ -50,7 +50,7 @@ inline std::string configuration_name(const CheckedModule& module, const std::st
 inline ProviderName provider_named_by(const BlockView& block) {
   if (block.row() == grammar::provider_block) return {block.label(0), alias_of(block)};
   const std::string_view named = text_in(block.get("provider"));
-  return provider_name(named.empty() ? grammar::implied_local_name(block.label(0)) : named);
+  return provider_name(named.empty() ? implied_local_name(block.label(0)) : named);
 }
 
 }  // namespace tfpp::detail

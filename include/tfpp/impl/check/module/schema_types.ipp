@@ -28,14 +28,14 @@ TFPP_INLINE std::string deprecation_text(std::string_view noun, SchemaItem item)
 }
 
 TFPP_INLINE const EvaluatedValue& SchemaTypes::instance(SchemaItem schema) {
-  const auto [entry, is_new] = instances_.try_emplace(schema.type().record().identity());
+  const auto [entry, is_new] = instances_.try_emplace(Access::record(schema.type()).identity());
   if (!is_new) return entry->second;
   std::vector<EvaluatedValue::Member> members;
   for (const SchemaItem item : schema.items()) {
     const EvaluatedMarks marks =
         item.is_sensitive() ? EvaluatedMarks::sensitive : EvaluatedMarks::none;
     members.push_back({std::string(item.name()),
-                       EvaluatedValue::unknown(type_of(item, Use::reference)).with_marks(marks)});
+                       with_marks(EvaluatedValue::unknown(type_of(item, Use::reference)), marks)});
   }
   entry->second = EvaluatedValue::object(std::move(members));
   note(entry->second.type());
@@ -55,7 +55,7 @@ TFPP_INLINE const ProviderFunctions& SchemaTypes::functions_of(const ProviderSch
 
 TFPP_INLINE const EvaluatedType& SchemaTypes::translated(SchemaType type, Use use) {
   const auto [entry, is_new] =
-      types_[static_cast<std::size_t>(use)].try_emplace(type.record().identity());
+      types_[static_cast<std::size_t>(use)].try_emplace(Access::record(type).identity());
   EvaluatedType& out = entry->second;
   if (is_new) note(out = translate(type, use));
   return out;
@@ -69,7 +69,7 @@ TFPP_INLINE EvaluatedType SchemaTypes::translate(SchemaType type, Use use) {
     for (const SchemaType element : type.elements()) elements.push_back(translated(element, use));
     return EvaluatedType::tuple(std::move(elements));
   }
-  if (kind != EvaluatedKind::object) return EvaluatedType::without_parts(kind);
+  if (kind != EvaluatedKind::object) return Access::make<EvaluatedType>(kind);
   std::vector<EvaluatedType::Attribute> attributes;
   for (const SchemaItem item : type.attributes())
     attributes.push_back({std::string(item.name()), type_of(item, use),

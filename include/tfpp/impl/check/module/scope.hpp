@@ -27,7 +27,7 @@ namespace tfpp::detail {
 
 /// Resolves a module's references as far as possible before planning. Local values are evaluated,
 /// variables have a type and marks, ephemeral resources have a mark, and the rest is unknown.
-class ModuleScope : public EvaluationScope {
+class ModuleScope : public EvaluationHooks {
  public:
   /// @param place the module's location; files are read only if it is known
   ModuleScope(const CheckedModule& module, const Overrides& overrides, ModulePlace place = {});
@@ -150,7 +150,7 @@ class ModuleScope : public EvaluationScope {
   [[nodiscard]] EvaluatedValue path(std::string_view name) const;
 
   static EvaluatedValue applying() {
-    return EvaluatedValue::unknown(EvaluatedType::boolean()).with_marks(EvaluatedMarks::ephemeral);
+    return with_marks(EvaluatedValue::unknown(EvaluatedType::boolean()), EvaluatedMarks::ephemeral);
   }
 
   const CheckedModule& module_;

@@ -37,12 +37,12 @@ TFPP_INLINE ModuleScope::ModuleScope(const CheckedModule& module, const Override
 
 TFPP_INLINE EvaluatedArgument ModuleScope::evaluate(const ValueReader& value) {
   if (!value) return {};
-  const std::size_t allowance = 4096 + 16 * value.node().byte_size();
+  const std::size_t allowance = 4096 + 16 * node_of(value).byte_size();
   top_up(allowance);
   EvaluatedArgument result;
   if (skips_absolute_path([&] { result = evaluate_value(value, *this, budget_); }))
-    with_absolute_path_.insert(value.node());
-  if (budget_.is_exhausted()) too_costly_.insert(value.node());
+    with_absolute_path_.insert(node_of(value));
+  if (budget_.is_exhausted()) too_costly_.insert(node_of(value));
   top_up(allowance);
   return result;
 }
@@ -64,7 +64,7 @@ TFPP_INLINE ModuleDataFiles::Listing ModuleScope::files_in(std::string_view path
 }
 
 TFPP_INLINE void ModuleScope::top_up(std::size_t steps) {
-  if (budget_.left() < steps && reserve_.spend(steps - budget_.left()))
+  if (Access::left(budget_) < steps && reserve_.spend(steps - Access::left(budget_)))
     budget_ = EvaluationBudget(steps);
 }
 
@@ -166,7 +166,7 @@ TFPP_INLINE const EvaluatedValue* ModuleScope::find_iterator(std::string_view na
 
 TFPP_INLINE EvaluationBudget ModuleScope::budget_for(const CheckedModule& module) {
   std::size_t size = 0;
-  for (const CheckedFile& file : module.files()) size += file.document->tape().size();
+  for (const CheckedFile& file : module.files()) size += tape_of(*file.document).size();
   return EvaluationBudget(EvaluationBudget::default_steps + 128 * size);
 }
 
@@ -207,7 +207,7 @@ TFPP_INLINE bool ModuleScope::has_instances(const AddressRoot* root,
 }
 
 TFPP_INLINE EvaluatedValue ModuleScope::as_validated(EvaluatedValue value) const {
-  if (child_of_ && value.type().has_dynamic()) value.set_origin(origin_without_type);
+  if (child_of_ && value.type().has_dynamic()) Access::set_origin(value, origin_without_type);
   return value;
 }
 
@@ -285,7 +285,7 @@ TFPP_INLINE EvaluatedValue ModuleScope::ephemeral(std::string_view type,
                                                   std::string_view name) const {
   const bool may_be_there =
       !module_.is_whole() || module_.find(grammar::ephemeral_block.name, {type, name});
-  return may_be_there ? EvaluatedValue().with_marks(EvaluatedMarks::ephemeral) : EvaluatedValue();
+  return may_be_there ? with_marks(EvaluatedValue(), EvaluatedMarks::ephemeral) : EvaluatedValue();
 }
 
 TFPP_INLINE EvaluatedValue ModuleScope::path(std::string_view name) const {
@@ -307,7 +307,7 @@ TFPP_INLINE EvaluatedValue ModuleScope::variable(std::string_view name) {
   if (is_set("ephemeral")) marks = marks | EvaluatedMarks::ephemeral;
   if (has_mark(marks, EvaluatedMarks::ephemeral)) note_ephemeral();
   const EvaluatedType type = module_.constraint(block.get("type")).type().without_optional();
-  known->second = EvaluatedValue::unknown(type).with_marks(marks);
+  known->second = with_marks(EvaluatedValue::unknown(type), marks);
   return known->second;
 }
 

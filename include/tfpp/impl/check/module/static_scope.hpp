@@ -40,7 +40,7 @@ class StaticScope : public ModuleScope {
         (module_.is_for_terraform() && !is_flag_set(declared, "const")))
       return {EvaluatedValue(), 1};
     has_read_variable_ = true;
-    const auto [known, is_new] = variables_.try_emplace(declared.node());
+    const auto [known, is_new] = variables_.try_emplace(node_of(declared));
     if (is_new) known->second = value_of_variable(declared);
     return {known->second, 1};
   }
@@ -50,7 +50,7 @@ class StaticScope : public ModuleScope {
     const EvaluatedArgument result = evaluate(value);
     const bool is_known = result.ok() && result.value.has_content() &&
                           result.value.kind() == EvaluatedKind::string &&
-                          result.value.marks() == EvaluatedMarks::none;
+                          marks_of(result.value) == EvaluatedMarks::none;
     return is_known ? std::optional(result.value.as_string()) : std::nullopt;
   }
 
@@ -78,7 +78,7 @@ class StaticScope : public ModuleScope {
   }
 
   EvaluatedValue constant(const ValueReader& value) {
-    EvaluationScope nothing;
+    EvaluationHooks nothing;
     return value ? evaluate_value(value, nothing, budget()).value : EvaluatedValue();
   }
 

@@ -134,11 +134,11 @@ TFPP_INLINE UnreadParts::Position UnreadParts::position_in(const Document& docum
   const DocumentPlaces& places = places_.try_emplace(&document, document).first->second;
   const std::uint32_t index = places.entry_at(offset);
   if (index == BlockTree::none) return {};
-  const BlockTree::Entry& entry = document.tree().entry(index);
+  const BlockTree::Entry& entry = tree_of(document).entry(index);
   const JsonLayout& layout = places.layout();
   Position position{BlockView(block_of(document, entry))};
   if (const std::optional<HclItems>& native = places.native()) {
-    for (const ItemRef item : native->path_to(position.block.node(), offset)) {
+    for (const ItemRef item : native->path_to(node_of(position.block), offset)) {
       position.keys.push_back(item.name());
       if (const BlockRef block = item.as_block(); block && block.label_count() != 0)
         position.keys.push_back(block.label(0));

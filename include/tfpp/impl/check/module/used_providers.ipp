@@ -25,13 +25,12 @@ TFPP_INLINE UsedProviders::UsedProviders(const CheckedModule& module) : module_(
 
 TFPP_INLINE void UsedProviders::add(const BlockView& block, std::string_view type) {
   const ValueReader provider = block.get("provider");
-  used_.insert(module_.provider_key(provider
-                                        ? provider_name(text_in(provider))
-                                        : ProviderName{grammar::implied_local_name(type), {}}));
+  used_.insert(module_.provider_key(provider ? provider_name(text_in(provider))
+                                             : ProviderName{implied_local_name(type), {}}));
 }
 
 TFPP_INLINE bool ProviderUsage::is_used(const BlockView& provider) {
-  const auto [at, is_new] = known_.try_emplace(provider.node(), true);
+  const auto [at, is_new] = known_.try_emplace(node_of(provider), true);
   if (is_new) at->second = find_use(provider);
   return at->second;
 }

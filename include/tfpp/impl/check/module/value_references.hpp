@@ -47,8 +47,7 @@ class TypeArguments {
 
   /// @param reference a node of the tree
   bool contain(const SyntaxNode& reference) {
-    if (!reference.empty() || !grammar::is_complete_type(grammar::type_keyword(reference.text())))
-      return false;
+    if (!reference.empty() || !is_complete_type(type_keyword(reference.text()))) return false;
     if (!words_) collect();
     return words_->contains(reference.index());
   }

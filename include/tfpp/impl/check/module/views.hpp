@@ -18,13 +18,13 @@ namespace tfpp::detail {
 /// @param offset selects a part of the block, such as `DocumentPart::first_label`
 inline DocumentPart part_of(const BlockView& block,
                             std::size_t offset = DocumentPart::whole) noexcept {
-  return {block.node(), offset};
+  return {node_of(block), offset};
 }
-inline DocumentPart part_of(const ValueReader& value) noexcept { return {value.node()}; }
+inline DocumentPart part_of(const ValueReader& value) noexcept { return {node_of(value)}; }
 /// Returns the location of a byte range in a string or an expression.
 inline DocumentPart part_of(const ValueReader& value, std::size_t offset,
                             std::size_t size) noexcept {
-  return {value.node(), offset, size};
+  return {node_of(value), offset, size};
 }
 /// Returns the location of a node in the syntax tree of `value`.
 inline DocumentPart part_of(const ValueReader& value, const SyntaxNode& node) noexcept {
@@ -32,7 +32,7 @@ inline DocumentPart part_of(const ValueReader& value, const SyntaxNode& node) no
 }
 /// Returns the location of the name of an argument.
 inline DocumentPart name_part_of(const BlockView& block, std::string_view argument) noexcept {
-  return {block.items().argument(argument)};
+  return {Access::items(block).argument(argument)};
 }
 
 /// Returns the block that `part` stands for, or an absent view if it is something else.
@@ -47,23 +47,23 @@ inline bool is_within(const DocumentPart& inner, const DocumentPart& outer) noex
 }
 /// Like `is_within`, but false for the block itself.
 inline bool is_in_body(const DocumentPart& inner, const BlockView& block) noexcept {
-  return is_within(inner, part_of(block)) && inner.node != block.node();
+  return is_within(inner, part_of(block)) && inner.node != node_of(block);
 }
 
 // Blocks.
 
 /// Returns whether two views show one block of one file.
 inline bool is_same_block(const BlockView& a, const BlockView& b) noexcept {
-  return a.node() == b.node();
+  return node_of(a) == node_of(b);
 }
 inline bool has_argument(const BlockView& block, std::string_view name) noexcept {
-  return static_cast<bool>(block.items().argument(name));
+  return static_cast<bool>(Access::items(block).argument(name));
 }
 inline std::string_view alias_of(const BlockView& provider) noexcept {
-  return alias_of(provider.node());
+  return alias_of(node_of(provider));
 }
 inline std::string_view iterator_of(const BlockView& dynamic) noexcept {
-  return iterator_of(dynamic.node());
+  return iterator_of(node_of(dynamic));
 }
 
 /// An argument or a nested block.
@@ -91,29 +91,29 @@ class ItemView {
 /// Calls `f(const ItemView&)` for the arguments and nested blocks in order.
 template <class F>
 void for_each_item_in(const BlockView& block, const F& f) {
-  for (const ItemRef item : block.items())
-    if (!item.as_comment()) f(ItemView(block.node(), item));
+  for (const ItemRef item : Access::items(block))
+    if (!item.as_comment()) f(ItemView(node_of(block), item));
 }
 /// Calls `f(name, value)` for the arguments for which `is_wanted(ArgumentRef)` holds. Making a
 /// `ValueReader` costs more than most such tests.
 /// @pre `block` is a real block, and not a view of an object.
 template <class Test, class F>
 void for_each_argument_if(const BlockView& block, const Test& is_wanted, const F& f) {
-  for (const ArgumentRef argument : block.items().arguments()) {
+  for (const ArgumentRef argument : Access::items(block).arguments()) {
     if (!is_wanted(argument)) continue;
     f(argument.name(),
-      ValueReader(argument.value(), place_of(block.node(), argument, block.owner())));
+      ValueReader(argument.value(), place_of(node_of(block), argument, Access::owner(block))));
   }
 }
 /// Calls `f(const BlockView&)` for the nested blocks. Unlike `blocks()`, allocates nothing.
 template <class F>
 void for_each_block_in(const BlockView& block, const F& f) {
-  for (const BlockRef nested : block.items().blocks()) f(BlockView(nested));
+  for (const BlockRef nested : Access::items(block).blocks()) f(BlockView(nested));
 }
 /// Calls `f(const ValuePosition&)` for every value and key, at any depth.
 template <class F>
 void for_each_value_in(const BlockView& block, const F& f) {
-  walk_block(block.node(), f);
+  walk_block(node_of(block), f);
 }
 
 // How a value is written. Unlike `ValueReader::kind`, these never parse it. An absent value has
@@ -121,16 +121,16 @@ void for_each_value_in(const BlockView& block, const F& f) {
 
 /// Returns whether a value is written as a string, which may be a template.
 inline bool is_written_string(const ValueReader& value) noexcept {
-  return value && value.node().is_text();
+  return value && node_of(value).is_text();
 }
 inline bool is_written_expression(const ValueReader& value) noexcept {
-  return value && value.node().is_expression();
+  return value && node_of(value).is_expression();
 }
 inline bool is_written_number(const ValueReader& value) noexcept {
-  return value && value.node().tag() == Tag::number;
+  return value && node_of(value).tag() == Tag::number;
 }
 inline bool is_written_bool(const ValueReader& value) noexcept {
-  return value && value.node().tag() == Tag::boolean;
+  return value && node_of(value).tag() == Tag::boolean;
 }
 /// Returns whether a value is written as a string or an expression, whose text `text_in` returns.
 inline bool holds_text(const ValueReader& value) noexcept {
@@ -138,14 +138,15 @@ inline bool holds_text(const ValueReader& value) noexcept {
 }
 /// Returns whether the template markers in a value are active.
 inline bool is_raw_value(const ValueReader& value) noexcept {
-  return value && value.node().is_verbatim();
+  return value && node_of(value).is_verbatim();
 }
 inline bool may_refer_to_anything(const ValueReader& value) noexcept {
-  return value && may_refer_to_anything(value.node());
+  return value && may_refer_to_anything(node_of(value));
 }
 /// Returns how Terraform interprets a value. Only one that `holds_text` can be more than data.
 inline TextRole text_role_of(const ValueReader& value, bool is_key = false) noexcept {
-  return holds_text(value) ? role_of(value.node(), value.place().reading, is_key) : TextRole::data;
+  return holds_text(value) ? role_of(node_of(value), place_of(value).reading, is_key)
+                           : TextRole::data;
 }
 
 // Syntax. The loader has already reported the values that do not parse.
@@ -155,7 +156,7 @@ inline TextRole text_role_of(const ValueReader& value, bool is_key = false) noex
 template <class Found>
 void with_syntax_as(const ValueReader& value, TextRole role, const Found& found) {
   if (role != TextRole::native && role != TextRole::template_text) return;
-  const std::string_view text = value.node().text();
+  const std::string_view text = node_of(value).text();
   const ParsedSyntax parsed =
       role == TextRole::template_text ? parse_template(text) : parse_expression(text);
   if (parsed.ok()) found(parsed.tree());

@@ -34,8 +34,8 @@ class AttributeBlockCheck : public RuleCheck {
   void on_block(const BlockView& block) override {
     if (block.label_count() != 2) return;
     const bool is_overridden = overrides_.touch(block);
-    if (!is_overridden && block.items().blocks().empty()) return;
-    const Position at{module_.schemas().of(block), attributes_of(block.node())};
+    if (!is_overridden && Access::items(block).blocks().empty()) return;
+    const Position at{module_.schemas().of(block), attributes_of(node_of(block))};
     if (at.schema ? !scope_.types().is_legacy(at.schema) : at.table.empty()) return;
     if (is_overridden && !overridden_.insert(block.address()).second) return;
 
@@ -44,7 +44,7 @@ class AttributeBlockCheck : public RuleCheck {
     inner_loops_.clear();
     for (const BlockView& part : parts) {
       if (is_overridden) check_override(part, parts, at);
-      for (const ItemRef item : part.items()) {
+      for (const ItemRef item : Access::items(part)) {
         if (!item.as_block() || !overrides_.replace(part, BlockView(item.as_block())))
           collect_loops(item, at, /*attribute=*/{});
       }
@@ -80,7 +80,7 @@ class AttributeBlockCheck : public RuleCheck {
   void check_override(const BlockView& part, const std::vector<BlockView>& parts,
                       const Position& at) {
     NameNumbers seen;
-    for (const BlockRef nested : part.items().blocks()) {
+    for (const BlockRef nested : Access::items(part).blocks()) {
       const std::string_view name = provided_type(nested);
       if (seen.contains(name) || !at.inside(nested).is_attribute() ||
           !is_written_as_dynamic(module_, nested))

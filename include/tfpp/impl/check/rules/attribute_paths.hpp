@@ -73,7 +73,7 @@ class AttributePathCheck : public RuleCheck {
   };
 
   /// Resolves every reference to an unknown value of one type.
-  class TypedScope final : public EvaluationScope {
+  class TypedScope final : public EvaluationHooks {
    public:
     explicit TypedScope(const EvaluatedType& type) : value_(EvaluatedValue::unknown(type)) {}
     ReferencedValue value_of(const SyntaxNode& /*reference*/) override { return {value_, 0}; }
@@ -162,7 +162,7 @@ class AttributePathCheck : public RuleCheck {
     if (!parsed.ok()) return;
     TypedScope scope(scope_.types().exact(type));
     for (const EvaluationProblem& problem :
-         tfpp::evaluate(parsed.tree(), source, scope, scope_.budget()).problems) {
+         detail::evaluate(parsed.tree(), source, scope, scope_.budget()).problems) {
       problems_.add({rules::attribute_path, problem.summary, problem.detail},
                     part_of(path.text, begin + problem.begin - 1, problem.end - problem.begin),
                     path.severity);

@@ -125,7 +125,7 @@ class AttributeCheck {
 
   static bool is_plain_string(const EvaluatedArgument& result) {
     const EvaluatedType& type = result.value.type();
-    return result.ok() && result.value.marks() == EvaluatedMarks::none &&
+    return result.ok() && marks_of(result.value) == EvaluatedMarks::none &&
            (type.is_dynamic() || type.is_primitive());
   }
 
@@ -201,8 +201,8 @@ class AttributeCheck {
   }
 
   static bool is_ephemeral_outside_write_only(SchemaType type, const EvaluatedValue& value) {
-    if (!has_mark(value.deep_marks(), EvaluatedMarks::ephemeral)) return false;
-    if (has_mark(value.marks(), EvaluatedMarks::ephemeral)) return true;
+    if (!has_mark(deep_marks_of(value), EvaluatedMarks::ephemeral)) return false;
+    if (has_mark(marks_of(value), EvaluatedMarks::ephemeral)) return true;
     const bool is_object = type.kind() == SchemaType::Kind::object && !value.type().is_sequence();
     for (std::size_t i = 0; i < value.size(); ++i) {
       const SchemaItem attribute = is_object ? type[value.key(i)] : SchemaItem();

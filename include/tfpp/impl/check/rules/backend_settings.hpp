@@ -16,7 +16,7 @@ namespace tfpp::detail {
 /// @param shown How the message may quote `name`.
 inline std::string doubt_about_setting(std::string_view type, std::string_view name,
                                        std::string_view shown) {
-  std::string_view known = grammar::settings_of_backend(type);
+  std::string_view known = settings_of_backend(type);
   if (known.empty() || grammar::has_word(known, name)) return {};
   SimilarNames similar(name);
   while (!known.empty() && shown.starts_with('"')) similar.consider(grammar::take_word(known));
@@ -29,7 +29,7 @@ inline std::string doubt_about_setting(std::string_view type, std::string_view n
 template <class Found>
 void for_each_setting(const BlockView& backend, const Found& found) {
   const std::string_view type = backend.label(0);
-  backend.for_each_argument([&](std::string_view name, const ValueReader& value) {
+  Access::for_each_argument(backend, [&](std::string_view name, const ValueReader& value) {
     const DocumentPart part = name_part_of(backend, name);
     found(type, name, part);
     // JSON may spell a nested block as a list.
@@ -56,8 +56,8 @@ class BackendSettingCheck : public RuleCheck {
     for_each_setting(
         backend, [&](std::string_view type, std::string_view name, const DocumentPart& part) {
           warn(type, doubt_about_setting(type, name, quoted_text(name)), part);
-          if (type == "s3" && grammar::has_word(grammar::flat_role_settings, name) &&
-              module_.target() && module_.has(grammar::nested_role_since))
+          if (type == "s3" && grammar::has_word(flat_role_settings, name) && module_.target() &&
+              module_.has(grammar::nested_role_since))
             warn(type,
                  joined({"has no setting \"", name,
                          "\" since Terraform 1.10. Move it into the object assume_role."}),
@@ -65,7 +65,7 @@ class BackendSettingCheck : public RuleCheck {
         });
     const std::string_view type = backend.label(0);
     for (const BlockView& nested : backend.blocks()) {
-      if (grammar::is_backend_argument(type, nested.type()))
+      if (is_backend_argument(type, nested.type()))
         warn(type,
              joined({"takes ", nested.type(),
                      " as an argument, so native syntax refuses a block. Write ", nested.type(),

@@ -64,7 +64,7 @@ class CallFlowCheck final : private CertainValues {
     if (imports.empty()) return;
     TypedValues::RuleScope scope(*this);
     for (const BlockView& block : imports)
-      if (!reported_.contains(block.get("to").node()))
+      if (!reported_.contains(node_of(block.get("to"))))
         ImportCheck::check_instances(*this, scope, block, problems_);
   }
 
@@ -85,7 +85,8 @@ class CallFlowCheck final : private CertainValues {
       return result;
     // `EvaluationCheck` notes the paths that do not come from a call.
     scope.evaluate(value);
-    if (!scope.with_absolute_path().contains(value.node()) && noted_.insert(value.node()).second)
+    if (!scope.with_absolute_path().contains(node_of(value)) &&
+        noted_.insert(node_of(value)).second)
       problems_.add(unread_path(site.in_file(part_of(value))));
     return result;
   }
@@ -96,10 +97,10 @@ class CallFlowCheck final : private CertainValues {
     Traced result = CertainValues::accepted(site, std::move(given));
     if (site.module->call == nullptr) return result;
     // The validations refer to the variable itself.
-    site.module->values[site.block.node()].result = result;
+    site.module->values[node_of(site.block)].result = result;
     for (const BlockView& validation : site.block.blocks(grammar::validation_block.name)) {
       if (!fails(site, validation)) continue;
-      const bool is_secret = result.value.deep_marks() != EvaluatedMarks::none;
+      const bool is_secret = deep_marks_of(result.value) != EvaluatedMarks::none;
       reject(site,
              failed_validation(site.block, validation,
                                is_secret ? EvaluatedValue() : message_of(site, validation)),
@@ -178,8 +179,8 @@ class CallFlowCheck final : private CertainValues {
     });
   }
   static void collect(const BlockView& body, std::vector<ValueReader>& out) {
-    body.for_each_argument([&](std::string_view name, const ValueReader& value) {
-      if (value.place().reading == grammar::Reading::expression &&
+    Access::for_each_argument(body, [&](std::string_view name, const ValueReader& value) {
+      if (place_of(value).reading == grammar::Reading::expression &&
           grammar::find_argument(body.row(), name) == nullptr)
         collect(value, out);
     });

@@ -69,7 +69,7 @@ class CertainValues : public InstanceTree {
       return {};
     }
     const bool is_vague = !result.value.is_known() && result.value.type().is_dynamic() &&
-                          result.value.marks() == EvaluatedMarks::none;
+                          marks_of(result.value) == EvaluatedMarks::none;
     if (result.value.is_wholly_known() || is_vague) return {result.value};
     const ExpressionShape& shape = shape_of(value);
     return {shape.has_branch || shape.has_selection ? EvaluatedValue() : result.value};
@@ -91,7 +91,7 @@ class CertainValues : public InstanceTree {
         block.module.facts.module.is_for_opentofu() && (!block.is_call() || list.all.empty());
     if (is_lenient || !list.is_known)
       return Traced{
-          EvaluatedValue().with_marks(object_of(block.module.facts, block.block).marks())};
+          with_marks(EvaluatedValue(), marks_of(object_of(block.module.facts, block.block)))};
     if (block.is_call()) return std::nullopt;
     return InstanceScope::collection(*this, block, {});
   }
@@ -99,14 +99,16 @@ class CertainValues : public InstanceTree {
   bool spend(std::size_t steps, const Site& /*site*/) override { return budget_.spend(steps); }
 
  protected:
-  static std::size_t size_of(const CheckedModule& module) { return module.merged().tape().size(); }
+  static std::size_t size_of(const CheckedModule& module) {
+    return tape_of(module.merged()).size();
+  }
 
   /// Returns what is known of any instance of a block.
   static EvaluatedValue object_of(ModuleFacts& facts, const BlockView& block) {
     const SchemaItem schema = facts.module.schemas().of(block);
     const bool is_ephemeral = block.row() == grammar::ephemeral_block;
-    return (schema ? facts.scope.types().instance(schema) : EvaluatedValue())
-        .with_marks(is_ephemeral ? EvaluatedMarks::ephemeral : EvaluatedMarks::none);
+    return with_marks((schema ? facts.scope.types().instance(schema) : EvaluatedValue()),
+                      is_ephemeral ? EvaluatedMarks::ephemeral : EvaluatedMarks::none);
   }
 
   /// Returns the budget of all work, which keeps it linear in the size of the files.
@@ -115,8 +117,8 @@ class CertainValues : public InstanceTree {
   /// Evaluates a value within its share of the budget. Past that, it is unknown.
   EvaluatedArgument evaluate_in(Scope& scope, const ValueReader& value) {
     // Each evaluation parses the text again, including the branches that it does not take.
-    if (!value || !budget_.spend(value.node().byte_size() / 16)) return {};
-    BudgetShare share(budget_, budget_.left() / 2);
+    if (!value || !budget_.spend(node_of(value).byte_size() / 16)) return {};
+    BudgetShare share(budget_, Access::left(budget_) / 2);
     EvaluatedArgument result = evaluate_value(value, scope, share.budget());
     if (!share.budget().is_exhausted()) return result;
     report(scope.site(), out_of_steps(part_of(value), "This value"));
@@ -161,10 +163,10 @@ class CertainValues : public InstanceTree {
     if (value.is_wholly_known()) return {value};
     const EvaluatedType& type = site.module->facts.constraint(site.block).type();
     if (type.has_dynamic() && !type.is_dynamic())
-      return {EvaluatedValue().with_marks(value.marks())};
+      return {with_marks(EvaluatedValue(), marks_of(value))};
     const bool may_lose_marks =
-        value.deep_marks() != value.marks() && type != type.without_optional();
-    return {may_lose_marks ? EvaluatedValue::unknown(value.type()).with_marks(value.marks())
+        deep_marks_of(value) != marks_of(value) && type != type.without_optional();
+    return {may_lose_marks ? with_marks(EvaluatedValue::unknown(value.type()), marks_of(value))
                            : value};
   }
 
@@ -175,7 +177,7 @@ class CertainValues : public InstanceTree {
   }
 
   const ExpressionShape& shape_of(const ValueReader& value) {
-    const auto [at, is_new] = shapes_.try_emplace(value.node());
+    const auto [at, is_new] = shapes_.try_emplace(node_of(value));
     if (is_new) at->second = ExpressionShape::of(value);
     return at->second;
   }

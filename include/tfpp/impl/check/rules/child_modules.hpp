@@ -278,7 +278,7 @@ class UncheckedCallCheck : public RuleCheck {
     }
     for (const BlockView& call : children_.unknown()) {
       const ValueReader source = overrides_.get(call, "source");
-      if (wrong.contains(source.node())) continue;
+      if (wrong.contains(node_of(source))) continue;
       problems_.add({rules::unchecked_module_call,
                      joined({"tfpp cannot compute the source of the module \"", call.label(0),
                              "\", so it has checked neither that module nor its arguments and "
@@ -287,7 +287,7 @@ class UncheckedCallCheck : public RuleCheck {
                     part_of(source), Severity::warning);
     }
     for (const ChildModules::Uninstalled& one : children_.uninstalled())
-      if (!wrong.contains(overrides_.get(one.call, "source").node())) note(one);
+      if (!wrong.contains(node_of(overrides_.get(one.call, "source")))) note(one);
   }
 
  private:

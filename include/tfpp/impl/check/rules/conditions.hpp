@@ -61,7 +61,7 @@ class ConditionCheck : public RuleCheck {
         const ReferenceSteps steps(reference);
         const bool is_itself =
             steps.starts_with(AddressKind::variable) && steps.is_name(1) && steps[1] == variable;
-        refers = refers || (is_itself && value.place().role() == grammar::Role::condition);
+        refers = refers || (is_itself && place_of(value).role() == grammar::Role::condition);
         if (!is_itself && !module_.has(grammar::cross_object_validation_since))
           report_other(variable, argument, steps, text);
       });

@@ -194,7 +194,7 @@ class CycleCheck : public RuleCheck {
       const std::string_view type = block.label(0);
       const ProviderName provider = is_written_string(given)
                                         ? provider_name(text_in(given))
-                                        : ProviderName{grammar::implied_local_name(type), {}};
+                                        : ProviderName{implied_local_name(type), {}};
       if (provider.name != last_provider_.name || provider.alias != last_provider_.alias) {
         last_provider_ = provider;
         last_provider_node_ = configuration_node(provider);
@@ -320,7 +320,7 @@ class CycleCheck : public RuleCheck {
     CycleCheck inner(child, overrides, nullptr, ignored);
     for (const CheckedFile& file : child.files()) {
       if (file.document->kind() != FileKind::configuration) continue;
-      file.document->for_each_value([&](const ValuePosition& position) {
+      visit_values(*file.document, [&](const ValuePosition& position) {
         with_syntax_of(position.value, position.is_key, [&](const SyntaxTree& tree) {
           inner.on_expression({position, role_at(position), tree});
         });

@@ -80,7 +80,7 @@ class EncryptionCheck : public RuleCheck {
       });
       const std::string_view text = text_in(value);
       const bool is_bare = is_written_string(value) && text.starts_with("key_provider.");
-      if (!is_bare || (is_key_provider && position.value.place().name != "chain")) return;
+      if (!is_bare || (is_key_provider && place_of(position.value).name != "chain")) return;
       if (is_key_provider && !module_.has(grammar::bare_chain_since)) {
         return problems_.add(
             {rules::unsuitable_value_type,

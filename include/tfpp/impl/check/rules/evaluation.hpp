@@ -131,8 +131,9 @@ class EvaluationCheck : public RuleCheck {
     const EvaluatedMarks marks =
         is_secret(variable) ? EvaluatedMarks::sensitive : EvaluatedMarks::none;
     const TypeConstraint& type = module_.constraint(variable.get("type"));
-    std::optional<Finding> problem = detail::check_default(value.with_marks(marks), type, nullable);
-    if (problem) note_quoted_keys(*problem, type, value.with_marks(marks));
+    std::optional<Finding> problem =
+        detail::check_default(with_marks(value, marks), type, nullable);
+    if (problem) note_quoted_keys(*problem, type, with_marks(value, marks));
     return problem;
   }
 
@@ -146,7 +147,7 @@ class EvaluationCheck : public RuleCheck {
              Name(argument.name()).is_listed();
     };
     for_each_argument_if(body, may_fail, [&](std::string_view name, const ValueReader& value) {
-      if (!module_.evaluates(value.place().reading)) return;
+      if (!module_.evaluates(place_of(value).reading)) return;
       const bool is_listed = grammar::find_argument(body.row(), name) != nullptr;
       if (is_listed && !is_evaluated(body, name)) return;
       const bool is_top_level_item = is_same_block(body, top) || Overrides::is_merged(body.row());
@@ -201,7 +202,7 @@ class EvaluationCheck : public RuleCheck {
     }
     const bool is_hidden = is_flag_set(merged, "sensitive");
     const Converted converted = constraint_of(declared).convert(
-        value.with_marks(is_hidden ? EvaluatedMarks::sensitive : EvaluatedMarks::none));
+        with_marks(value, is_hidden ? EvaluatedMarks::sensitive : EvaluatedMarks::none));
     if (converted.ok()) return;
     problems_.add_at_value(wrong_output_type(output, converted), part_of(source), is_hidden);
   }
@@ -209,7 +210,7 @@ class EvaluationCheck : public RuleCheck {
   /// Checks an argument of a connection or a built-in provisioner against its type.
   static std::optional<Finding> check_type(const grammar::BlockType& row, std::string_view name,
                                            const EvaluatedValue& value) {
-    const std::string_view expected = grammar::provisioner_argument_type(row, name);
+    const std::string_view expected = provisioner_argument_type(row, name);
     if (expected.empty()) return std::nullopt;
     const Converted converted = TypeConstraint(tfpp::type(expected)).convert(value);
     if (converted.ok()) return std::nullopt;
@@ -250,7 +251,7 @@ class EvaluationCheck : public RuleCheck {
   void check_open(const ValueReader& value) {
     if (holds_text(value)) {
       const auto is_harmless = [&](const SyntaxTree& tree, std::string_view text) {
-        const Evaluated result = tfpp::evaluate(tree, text, scope_, scope_.budget());
+        const Evaluated result = detail::evaluate(tree, text, scope_, scope_.budget());
         return result.ok() && !scope_.budget().is_exhausted() && fits_any_template(result.value);
       };
       if (!harmless_.cover(value, is_harmless)) report(scope_.evaluate(value).problems);

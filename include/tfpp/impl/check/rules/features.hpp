@@ -32,8 +32,8 @@ class FeatureCheck : public RuleCheck {
   void on_value(const ValuePosition& position) override {
     check_connection(position);
     using grammar::Reading;
-    const Reading reading = position.value.place().reading;
-    const bool is_import_id = position.value.place().role() == grammar::Role::import_id;
+    const Reading reading = place_of(position.value).reading;
+    const bool is_import_id = place_of(position.value).role() == grammar::Role::import_id;
     const grammar::Since since =
         is_import_id ? grammar::import_id_expression_since : grammar::expression_since(reading);
     if (since == grammar::Since() || module_.has(since) || position.is_key) return;
@@ -77,7 +77,8 @@ class FeatureCheck : public RuleCheck {
 
   void check_connection(const ValuePosition& position) {
     if (position.nested.empty() || position.nested.back().row() != grammar::connection_block ||
-        position.value.place().name != "type" || position.value.try_as<std::string>() != "winrm" ||
+        place_of(position.value).name != "type" ||
+        position.value.try_as<std::string>() != "winrm" ||
         !module_.has(grammar::removed_winrm_since))
       return;
     problems_.add({rules::deprecated, "Provisioners no longer support WinRM",
@@ -100,7 +101,7 @@ class FeatureCheck : public RuleCheck {
   }
 
   void check_builtin_resource(const BlockView& resource) {
-    const auto* built_in = grammar::find_built_in_resource(resource.row(), resource.label(0));
+    const auto* built_in = find_built_in_resource(resource.row(), resource.label(0));
     if (built_in == nullptr || module_.has(built_in->since)) return;
     report(part_of(resource), "Invalid resource type",
            joined({"the resource type ", built_in->type}), built_in->since);

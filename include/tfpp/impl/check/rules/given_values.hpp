@@ -45,7 +45,7 @@ class ScopeWithVariable : public ForwardingScope {
 /// might disclose a secret.
 inline std::string with_error_message(const EvaluatedValue& message) {
   const bool is_shown = message.has_content() && message.kind() == EvaluatedKind::string &&
-                        message.deep_marks() == EvaluatedMarks::none;
+                        deep_marks_of(message) == EvaluatedMarks::none;
   return is_shown ? joined({": ", message.as_string()}) : ".";
 }
 
@@ -139,7 +139,7 @@ class GivenValues {
   };
 
   static EvaluatedValue marked(const Variable& variable, const EvaluatedValue& value) {
-    return value.with_marks(variable.is_secret ? EvaluatedMarks::sensitive : EvaluatedMarks::none);
+    return with_marks(value, variable.is_secret ? EvaluatedMarks::sensitive : EvaluatedMarks::none);
   }
 
   static bool has_validations(const BlockView& block) {
@@ -179,7 +179,7 @@ class GivenValues {
           failed_validation(variable.block, validation, message_of(validation, variable, value)),
           part};
       problem.hides_source = variable.is_secret;
-      problem.error_message = validation.get("error_message").node();
+      problem.error_message = node_of(validation.get("error_message"));
       problems.add(std::move(problem));
     }
   }
@@ -205,7 +205,7 @@ class GivenValues {
   EvaluatedValue message_of(const BlockView& validation, const Variable& variable,
                             const EvaluatedValue& value) {
     const ValueReader text = validation.get("error_message");
-    if (!text || value.deep_marks() != EvaluatedMarks::none) return {};
+    if (!text || deep_marks_of(value) != EvaluatedMarks::none) return {};
     if (variable.is_secret && refers_to_anything(text)) return {};
     ScopeWithVariable scope(scope_, variable.block.label(0), value);
     const EvaluatedArgument message = evaluate_value(text, scope, scope_.budget());

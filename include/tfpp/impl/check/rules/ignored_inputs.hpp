@@ -57,7 +57,7 @@ class IgnoredInputCheck : public RuleCheck {
     const bool is_object = type.is(EvaluatedKind::object);
     if (!value.has_content() || value.type().is_primitive() || type.is_primitive() ||
         type.is_dynamic() || value.type().is_sequence() != type.is_sequence() ||
-        value.marks() != EvaluatedMarks::none || problems_.is_full())
+        marks_of(value) != EvaluatedMarks::none || problems_.is_full())
       return;
     if (type.is_sequence()) return check_elements(value, type, source);
     std::map<std::string_view, ObjectMember> written;

@@ -48,7 +48,7 @@ class ImportCheck {
     // Terraform skips the evaluation if any part of any element is unknown.
     const EvaluatedValue all = scope_.evaluate(for_each).value;
     if (all.size() == 0 || all.size() > InstanceList::most_checked || !all.is_wholly_known() ||
-        all.marks() != EvaluatedMarks::none)
+        marks_of(all) != EvaluatedMarks::none)
       return;
     bool is_valid = !parsed || check_index_scope(to, parsed->tree().root());
     for (std::size_t i = 0; is_valid && i < all.size(); ++i) {
@@ -132,7 +132,7 @@ class ImportCheck {
   }
 
   /// Checks `id` and returns whether it is valid.
-  bool check_id(const ValueReader& id, EvaluationScope& scope) {
+  bool check_id(const ValueReader& id, EvaluationHooks& scope) {
     if (!id.exists()) return true;
     const EvaluatedArgument result = evaluate_value(id, scope, scope_.budget());
     for (const ValueProblem& problem : result.problems) problems_.add(to_check_problem(problem));
@@ -148,7 +148,7 @@ class ImportCheck {
     const ValueReader identity = block.get("identity");
     if (!identity) return;
     std::string_view name = provider_name(text_in(block.get("provider"))).name;
-    if (name.empty()) name = grammar::implied_local_name(target.type);
+    if (name.empty()) name = implied_local_name(target.type);
     if (target.resource) name = module_.schemas().local_name(target.resource);
     const ProviderSchema* provider = module_.schemas().provider(name);
     const SchemaItem schema =
@@ -206,7 +206,7 @@ class ImportCheck {
   }
 
   /// Checks `to` and returns whether it is valid.
-  bool check_to(const ValueReader& to, const Target& target, EvaluationScope& scope) {
+  bool check_to(const ValueReader& to, const Target& target, EvaluationHooks& scope) {
     // Without an index, Terraform may generate the resource; see `AddressCheck`.
     const bool is_literal = !target.key || target.key->kind() == SyntaxKind::text ||
                             target.key->kind() == SyntaxKind::number;
@@ -224,7 +224,7 @@ class ImportCheck {
     const std::string_view source = text.substr(begin, target.key->end_offset() - begin);
     const ParsedSyntax parsed = parse_expression(source);
     if (!parsed.ok()) return true;
-    const Evaluated key = tfpp::evaluate(parsed.tree(), source, scope, scope_.budget());
+    const Evaluated key = detail::evaluate(parsed.tree(), source, scope, scope_.budget());
     for (const EvaluationProblem& problem : key.problems) {
       problems_.add(problem.finding(),
                     part_of(to, begin + problem.begin, problem.end - problem.begin));

@@ -59,7 +59,7 @@ class LikelyMistakeCheck : public RuleCheck {
   }
   /// Returns the provider prefix of a type: `aws` for `aws_instance`.
   static std::string_view provider_part(std::string_view type) noexcept {
-    return grammar::implied_local_name(type);
+    return implied_local_name(type);
   }
 
   // Misspelled meta-arguments.

@@ -46,7 +46,7 @@ class LintCheck : public RuleCheck {
     const std::string_view text = text_in(expression.position.value);
     if (text.find("\"${") == std::string_view::npos) return;
     visit(expression.tree.root(), [&](const SyntaxNode& node) {
-      if (!node.has(enclosed) || !is_quoted(text, node)) return;
+      if (!Access::has(node, enclosed) || !is_quoted(text, node)) return;
       problems_.add({rules::interpolation_only,
                      "Within an expression, wrapping a single value in quotes and ${ } has no "
                      "effect. Remove the wrapper."},

@@ -50,8 +50,9 @@ class MarkCheck : public RuleCheck {
   /// because Terraform reports only the errors.
   EvaluatedMarks marks_of(const ValueReader& value, const TypeConstraint& type) {
     const EvaluatedArgument result = scope_.evaluate(value);
-    return result.ok() ? result.value.marks() | type.convert(result.value).value.deep_marks()
-                       : EvaluatedMarks::none;
+    return result.ok()
+               ? detail::marks_of(result.value) | deep_marks_of(type.convert(result.value).value)
+               : EvaluatedMarks::none;
   }
   [[nodiscard]] bool is_set(const BlockView& block, std::string_view flag) const {
     return overrides_.get(block, flag).try_as<bool>().value_or(false);
@@ -95,7 +96,7 @@ class MarkCheck : public RuleCheck {
   /// Returns whether any part of the value might be ephemeral.
   bool may_be_ephemeral(const ValueReader& value) {
     const EvaluatedValue known = scope_.evaluate(value).value;
-    if (known.is_wholly_known()) return has_mark(known.deep_marks(), EvaluatedMarks::ephemeral);
+    if (known.is_wholly_known()) return has_mark(deep_marks_of(known), EvaluatedMarks::ephemeral);
     bool may_be = false;
     for_each_reference_in(value, [&](const SyntaxNode& reference, const ValueReader&) {
       may_be = may_be || !is_never_ephemeral(ReferenceSteps(reference));

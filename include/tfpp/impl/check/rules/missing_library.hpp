@@ -18,7 +18,7 @@ namespace tfpp::detail {
 /// @param evaluate returns the condition's `EvaluatedArgument`
 template <class Evaluate>
 EvaluatedArgument evaluate_condition(const ValueReader& condition, ModuleScope& module,
-                                     EvaluationScope& inputs, const DocumentPart& part,
+                                     EvaluationHooks& inputs, const DocumentPart& part,
                                      CheckProblems& problems, const Evaluate& evaluate) {
   module.take_lacking();
   EvaluatedArgument result = evaluate();

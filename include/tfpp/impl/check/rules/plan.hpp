@@ -119,7 +119,7 @@ class PlanCheck : public RuleCheck {
         TriggerFindings::report(tree, tree.root(), block);
     }
     for (const BlockView& block : tree.root().facts.written(grammar::import_block)) {
-      if (knows_instances() && !reported_.contains(block.get("to").node()))
+      if (knows_instances() && !reported_.contains(node_of(block.get("to"))))
         ImportCheck::check_instances(tree, scope, block, problems_);
     }
     for (CheckProblem& problem : std::exchange(found.list(), {})) {

@@ -87,7 +87,7 @@ class PlannedTypeCheck : public RuleCheck {
   // Interpolations that are never strings.
 
   void check_templates(const ValueReader& value) {
-    if (value && value.node().depth() > EvaluatedValue::max_depth) return;
+    if (value && node_of(value).depth() > EvaluatedValue::max_depth) return;
     if (problems_.is_full()) return;
     for (const ValueReader element : value) check_templates(element);
     for_each_object_member(value, [&](const ObjectMember& member) {
@@ -111,7 +111,7 @@ class PlannedTypeCheck : public RuleCheck {
     return !harmless_.cover(value, [&](const SyntaxTree& tree, std::string_view text) {
       if (is_whole_resource(tree.root())) return false;
       return !knowledge_.is_known(tree.root()) ||
-             !knowledge_.never_converts(tfpp::evaluate(tree, text, scope_, scope_.budget()).value,
+             !knowledge_.never_converts(detail::evaluate(tree, text, scope_, scope_.budget()).value,
                                         EvaluatedType::string());
     });
   }

@@ -180,7 +180,7 @@ class ProviderBodyCheck {
           part_of(nested));
     // `AttributeBlockCheck` reports a dynamic block that overrides an argument.
     if (top && body.is_in_override && body.is_legacy && schema.is_attribute_as_blocks() &&
-        has_argument(body.block, schema.name()) && is_written_as_dynamic(module_, nested.node()))
+        has_argument(body.block, schema.name()) && is_written_as_dynamic(module_, node_of(nested)))
       return;
     if (is_dynamic) return add_dynamic(body, nested, schema);
     if (!check_native_spelling(body, nested, schema)) return;
@@ -311,7 +311,7 @@ class ProviderBodyCheck {
       });
     };
     // Nested dynamic blocks multiply, so each copy counts against the budget.
-    const std::size_t bytes = dynamic.node().byte_size();
+    const std::size_t bytes = node_of(dynamic).byte_size();
     const bool is_known = all.has_known_size() && scope_.budget().spend(all.size() * (bytes / 16));
     use.has_unknown_count = use.has_unknown_count || !is_known;
     if (!is_known || all.size() == 0) {
@@ -322,7 +322,7 @@ class ProviderBodyCheck {
     }
     for (std::size_t i = 0; i < all.size(); ++i) {
       use.blocks.push_back(dynamic);
-      generate(iterator_at(all, i).unmarked());
+      generate(unmarked(iterator_at(all, i)));
     }
   }
 
@@ -353,7 +353,7 @@ class ProviderBodyCheck {
     if (!result.ok()) return;
     const Converted label = convert(result.value, EvaluatedType::string(), scope_.budget());
     // A marked label must not appear in a message.
-    if (label.value.marks() != EvaluatedMarks::none && label.value.has_content()) return;
+    if (marks_of(label.value) != EvaluatedMarks::none && label.value.has_content()) return;
     if (label.value.has_content()) return add_key(body, schema, dynamic, label.value.as_string());
     if (is_unknown_label(dynamic, source)) {
       return report_.name_error({rules::dynamic_labels, "Invalid dynamic block label",

@@ -98,7 +98,7 @@ class ProviderCheck : public RuleCheck {
     if (source.error) {
       return problems_.add(*source.error, part_of(value));
     }
-    if (!source.is_built_in() || source.type == grammar::built_in_provider) return;
+    if (!source.is_built_in() || source.type == built_in_provider) return;
     // Terraform parses an overridden source, but does not look for the provider.
     if (!module_.provider_key({name, {}}).starts_with(source.text() + " ")) return;
     problems_.add({rules::built_in_provider,
@@ -217,7 +217,7 @@ class ProviderCheck : public RuleCheck {
   /// Checks that the prefix of a resource type is a valid provider name.
   void check_implied(const BlockView& block) {
     const std::string_view type = block.label(0);
-    const std::string_view name = grammar::implied_local_name(type);
+    const std::string_view name = implied_local_name(type);
     // A valid name is reported at most once.
     if (!name.empty() && name == last_implied_) return;
     if (is_provider_part(name)) return check_implied_name(block, last_implied_ = name);

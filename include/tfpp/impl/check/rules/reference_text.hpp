@@ -29,7 +29,7 @@ class ReferenceTextCheck : public RuleCheck {
       if (is_row_named(block.row(), grammar::resource_block) ||
           is_row_named(block.row(), grammar::data_block) ||
           is_row_named(block.row(), grammar::provider_block))
-        providers_.emplace(grammar::implied_local_name(block.label(0)));
+        providers_.emplace(implied_local_name(block.label(0)));
       if (block.label_count() == 2) by_name_.emplace(block.label(1), block);
     }
   }
@@ -38,10 +38,10 @@ class ReferenceTextCheck : public RuleCheck {
   void on_value(const ValuePosition& position) override {
     const ValueReader& value = position.value;
     if (!is_written_string(value) || role_at(position) != TextRole::data) return;
-    if (is_live(value.place().reading)) {
+    if (is_live(place_of(value).reading)) {
       if (!position.is_key) check_plain(part_of(value), text_in(value));
       check_escaped(part_of(value), text_in(value));
-    } else if (!is_gated(value.place().reading) && last_name(position.path) != "description") {
+    } else if (!is_gated(place_of(value).reading) && last_name(position.path) != "description") {
       const std::string_view found = interpolation_in(text_in(value));
       if (found.empty()) return;
       report(part_of(value), found,
@@ -180,7 +180,7 @@ class ReferenceTextCheck : public RuleCheck {
       default:
         return is_declared(address) || lacks_only_type(address) ||
                (address.type.find('_') != std::string::npos &&
-                providers_.contains(std::string(grammar::implied_local_name(address.type))));
+                providers_.contains(std::string(implied_local_name(address.type))));
     }
   }
 

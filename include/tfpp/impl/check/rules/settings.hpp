@@ -44,8 +44,8 @@ class SettingsCheck : public RuleCheck {
   }
 
   [[nodiscard]] bool is_backend(std::string_view type) const {
-    return grammar::is_backend(type,
-                               !module_.target() || !module_.has(grammar::removed_backends_since));
+    return detail::is_backend(type,
+                              !module_.target() || !module_.has(grammar::removed_backends_since));
   }
 
   /// Returns whether no override file replaces the backend.
@@ -62,7 +62,7 @@ class SettingsCheck : public RuleCheck {
     const BlockView backend = block.block(grammar::backend_block.name);
     if (!backend || is_backend(backend.label(0)) || !is_effective(backend)) return;
     const std::string nearby = module_.suggest(backend.label(0), [](const auto& consider) {
-      for (const grammar::BackendRow& row : grammar::backend_rows) consider(row.type);
+      for (const BackendRow& row : backend_rows) consider(row.type);
     });
     problems_.add({rules::unknown_backend,
                    module_.has(grammar::validated_backend_since) ? "Unsupported backend type"

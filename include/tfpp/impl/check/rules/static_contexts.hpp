@@ -70,7 +70,7 @@ class StaticContextCheck : public RuleCheck {
       });
     }
     if (expression.reading() == grammar::Reading::module_address &&
-        has_mark(scope_.evaluate(value).value.marks(), EvaluatedMarks::sensitive)) {
+        has_mark(marks_of(scope_.evaluate(value).value), EvaluatedMarks::sensitive)) {
       problems_.add({rules::static_context, "Sensitive value not allowed",
                      "The source of a module is stored and displayed, so it cannot be sensitive."},
                     expression.part());

@@ -138,7 +138,8 @@ class TestFileCheck : public RuleCheck {
     for (const ArgumentView& argument : block.arguments()) {
       const ValueReader& value = argument.value;
       const bool is_computed = is_written_expression(value);
-      if (value.place().reading != grammar::Reading::mock_data || value.is_object() || is_computed)
+      if (place_of(value).reading != grammar::Reading::mock_data || value.is_object() ||
+          is_computed)
         continue;
       problems_.add({rules::mock_values,
                      module_.is_for_opentofu() ? std::string("Object expected")

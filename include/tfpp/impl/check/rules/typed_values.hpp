@@ -34,7 +34,7 @@ class TypedValues final : public CertainValues {
       if (kind == AddressKind::each && ReferenceSteps(reference)[1] == "value")
         return {each_value(), 1};
       ReferencedValue found = names_.value_of(reference);
-      if (has_mark(found.value.deep_marks(), EvaluatedMarks::ephemeral)) note_ephemeral();
+      if (has_mark(deep_marks_of(found.value), EvaluatedMarks::ephemeral)) note_ephemeral();
       return found;
     }
 
@@ -54,8 +54,8 @@ class TypedValues final : public CertainValues {
       for (const EvaluatedMarks mark : {EvaluatedMarks::sensitive, EvaluatedMarks::ephemeral}) {
         bool is_shared = all.size() != 0;
         for (const EvaluatedValue& element : all.elements())
-          is_shared = is_shared && has_mark(element.marks(), mark);
-        if (is_shared) one = one.with_marks(mark);
+          is_shared = is_shared && has_mark(marks_of(element), mark);
+        if (is_shared) one = with_marks(one, mark);
       }
       return each_value_.emplace(std::move(one));
     }
@@ -112,7 +112,7 @@ class TypedValues final : public CertainValues {
     const bool has_computed_key = steps.rest() && steps.rest()->kind() == SyntaxKind::index;
     const bool is_assumed = !block.list.has_any() || has_computed_key;
     has_assumed_mark_ = has_assumed_mark_ || is_assumed;
-    if (assumes_marks_ || !is_assumed) all->value = all->value.with_marks(marks);
+    if (assumes_marks_ || !is_assumed) all->value = with_marks(all->value, marks);
     return all;
   }
 

@@ -103,7 +103,7 @@ class UnevaluatedParts : public RuleCheck {
   }
 
   bool is_in_latent_content(const BlockView& block, const DocumentPart& part) {
-    const auto [at, is_new] = latent_.try_emplace(block.node());
+    const auto [at, is_new] = latent_.try_emplace(node_of(block));
     if (is_new) find_latent(block, at->second);
     const auto next = std::ranges::partition_point(
         at->second, [&](const DocumentPart& one) { return one.node < part.node; });
@@ -164,7 +164,7 @@ class UnevaluatedParts : public RuleCheck {
   /// Returns whether `part` is in a connection argument that no provisioner reads.
   bool is_in_unused_connection(const BlockView& block, const DocumentPart& part) {
     const BlockView resource = module_.merged_block(block);
-    const auto [at, is_new] = connections_.try_emplace(block.node());
+    const auto [at, is_new] = connections_.try_emplace(node_of(block));
     Connections& found = at->second;
     if (is_new) {
       found.outer = block.block(grammar::connection_block.name);

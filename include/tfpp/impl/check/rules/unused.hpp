@@ -39,7 +39,7 @@ class UnusedCheck : public RuleCheck {
       if (!holds_text(position.value)) return;
       TextRole role = role_at(position);
       const bool is_raw = is_raw_value(position.value);
-      if (role == TextRole::data && is_raw && is_live_somewhere(position.value.place().reading))
+      if (role == TextRole::data && is_raw && is_live_somewhere(place_of(position.value).reading))
         role = TextRole::template_text;
       const std::string_view text = text_in(position.value);
       for (const Reference& reference : references_in(text, role, position.local_names)) {
@@ -54,7 +54,7 @@ class UnusedCheck : public RuleCheck {
     if (is_row_named(block.row(), grammar::variable_block))
       return address.kind == AddressKind::variable && address.name == block.label(0);
     if (is_row_named(block.row(), grammar::locals_block))
-      return address.kind == AddressKind::local && address.name == position.value.place().name;
+      return address.kind == AddressKind::local && address.name == place_of(position.value).name;
     return is_row_named(block.row(), grammar::data_block) && address.kind == AddressKind::data &&
            address.type == block.label(0) && address.name == block.label(1);
   }

@@ -74,7 +74,7 @@ class VariableValueCheck : public RuleCheck {
   void check_value(std::string_view name, const ValueReader& value) {
     if (!variables_) variables_.emplace(module_);
     if (variables_->accepts_anything(name)) return;
-    EvaluationScope nothing;
+    EvaluationHooks nothing;
     const EvaluatedArgument result = evaluate_value(value, nothing);
     if (!result.ok()) return;
     variables_->check(name, result.value, part_of(value), problems_);

@@ -123,7 +123,7 @@ class AttributeReferences {
     Steps written;
     for (const SyntaxNode step : node) {
       if (step.end_offset() <= reference.end) continue;
-      append(use.text, written.emplace_back(step_of(step, position.value.node().text())));
+      append(use.text, written.emplace_back(step_of(step, node_of(position.value).text())));
     }
     // The attribute of one instance is also an attribute of its resource or module call.
     const bool has_instances = kind != AddressKind::variable && kind != AddressKind::local;
@@ -132,7 +132,7 @@ class AttributeReferences {
         written[0].kind != Kind::name && wanted_[names.size()].kind == Kind::name)
       match = compare(written, 1, names.size());
     // An address in `depends_on` reads no attribute.
-    const bool is_evaluated = !is_native(position.value.place().reading);
+    const bool is_evaluated = !is_native(place_of(position.value).reading);
     if (match == Match::certain && !out.certain) out.certain = use;
     if (match == Match::possible && is_evaluated && !out.possible) out.possible = use;
     out.objects.insert(address);

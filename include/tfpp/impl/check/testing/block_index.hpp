@@ -68,8 +68,8 @@ class BlockIndex {
     NameIndex& names = names_[std::string(block.type())];
     if (block.label_count() == 1) names.add({}, block.label(0));
     if (block.label_count() == 2) names.add(block.label(0), block.label(1));
-    if (block.row() == grammar::provider_block && !alias_of(block.node()).empty())
-      names.add(block.label(0), alias_of(block.node()));
+    if (block.row() == grammar::provider_block && !alias_of(node_of(block)).empty())
+      names.add(block.label(0), alias_of(node_of(block)));
   }
 
   template <class T>

@@ -67,7 +67,7 @@ class CallableRule final : public MatcherRule {
       return record.reject(description_, place);
     if (!KnownPlace::is_known(place)) return record.doubt(description_, place.wording());
     const Value value(KnownPlace{place});
-    const Answer answer = ask_(ValueReader(value.node(), {}));
+    const Answer answer = ask_(ValueReader(node_of(value), {}));
     if (answer == Answer::no) record.fail(description_, place.wording());
     if (answer == Answer::open) record.doubt(description_, place, "the callable cannot tell");
     if (answer == Answer::does_not_convert)

@@ -18,14 +18,16 @@ namespace tfpp {
 namespace detail {
 
 inline Diagnostics check_subject(const testing::Subject& subject, const CheckOptions& options) {
-  if (subject.held() != nullptr) return subject.held()->files().check(options);
+  if (Access::held(subject) != nullptr) return Access::held(subject)->files().check(options);
   return subject.visit([&](const auto& what) { return check(what, options); });
 }
 
 /// Returns whether the subject is a directory in which the target reads no file.
 inline bool lacks_files(const testing::Subject& subject, const CheckOptions& options) {
-  if (subject.directory() == nullptr || !subject.directory()->files().empty()) return false;
-  const std::optional<LoadedDirectory> again = reloaded_for(*subject.directory(), options.target);
+  if (Access::directory(subject) == nullptr || !Access::directory(subject)->files().empty())
+    return false;
+  const std::optional<LoadedDirectory> again =
+      reloaded_for(*Access::directory(subject), options.target);
   return !again || again->files().empty();
 }
 
@@ -55,14 +57,14 @@ inline std::size_t unchecked_folders(const Diagnostics& found) {
 namespace testing {
 
 TFPP_INLINE Verdict checks_clean(const Subject& subject, const CheckOptions& options) {
-  if (subject.held() != nullptr && subject.held()->reached().empty())
-    return Verdict::cannot_tell(subject.problem());
+  if (detail::Access::held(subject) != nullptr && detail::Access::held(subject)->reached().empty())
+    return detail::undecided_verdict(subject.problem());
   const Diagnostics found = detail::check_subject(subject, options);
   if (found.empty() && detail::lacks_files(subject, options))
-    return Verdict::cannot_tell(subject.problem());
+    return detail::undecided_verdict(subject.problem());
   if (found.empty() || detail::unchecked_folders(found) != found.size())
     return detail::is_clean(found);
-  return Verdict::cannot_tell(
+  return detail::undecided_verdict(
       detail::failed_check("cannot tell without the project", found).message());
 }
 TFPP_INLINE Verdict checks_clean(const ModuleFiles& files, const CheckOptions& options) {
@@ -71,13 +73,13 @@ TFPP_INLINE Verdict checks_clean(const ModuleFiles& files, const CheckOptions& o
 
 TFPP_INLINE Verdict has_diagnostic(const Subject& subject, std::string_view rule,
                                    std::string_view address, const CheckOptions& options) {
-  if (subject.held() != nullptr && subject.held()->reached().empty())
-    return Verdict::cannot_tell(subject.problem());
+  if (detail::Access::held(subject) != nullptr && detail::Access::held(subject)->reached().empty())
+    return detail::undecided_verdict(subject.problem());
   const Diagnostics found = detail::check_subject(subject, options);
   Verdict verdict = has_diagnostic(found, rule, address);
   if (verdict || (subject.problem().empty() && detail::unchecked_folders(found) == 0))
     return verdict;
-  return Verdict::cannot_tell(verdict.message());
+  return detail::undecided_verdict(verdict.message());
 }
 TFPP_INLINE Verdict has_diagnostic(const ModuleFiles& files, std::string_view rule,
                                    std::string_view address, const CheckOptions& options) {

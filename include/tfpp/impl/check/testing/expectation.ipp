@@ -61,7 +61,7 @@ TFPP_INLINE void Expectation::follow(const detail::TestedValue& from, std::size_
              ? std::move(below)
              : record.reading().member(at, steps_[step].name, std::move(below)).place;
   }
-  matcher_.match(at, record);
+  detail::Access::match(matcher_, at, record);
   record.add_hint(hint);
 }
 
@@ -103,7 +103,7 @@ TFPP_INLINE void Expectation::follow_any_element(const detail::TestedValue& set,
 
 TFPP_INLINE detail::Unfit Expectation::misfit(detail::Shape block) const {
   for (const detail::PathStep& step : steps_) block = block.at(step);
-  return matcher_.misfit(block);
+  return detail::Access::misfit(matcher_, block);
 }
 
 }  // namespace tfpp::testing

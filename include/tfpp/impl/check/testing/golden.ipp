@@ -74,11 +74,11 @@ class GoldenFile {
     }
     bool has_secret = !golden && mentions_secret(expected_);
     for (const Document* one : {&*golden, &document})
-      has_secret = has_secret || schemas.with(*one, [&](const Document& described) {
-        SecretIndex index;
-        index.add(described);
-        return !index.nodes().nodes.empty();
-      });
+      has_secret = has_secret || Access::with(schemas, *one, [&](const Document& described) {
+                     SecretIndex index;
+                     index.add(described);
+                     return !index.nodes().nodes.empty();
+                   });
     return joined({golden ? "the meaning is the same; " : "the file does not load; ",
                    different_line(text, has_secret)});
   }
@@ -111,12 +111,12 @@ namespace testing {
 
 TFPP_INLINE Verdict matches_golden(const Subject& subject, const std::filesystem::path& path,
                                    const WriteOptions& options) {
-  if (!subject.problem().empty()) return Verdict::cannot_tell(subject.problem());
+  if (!subject.problem().empty()) return detail::undecided_verdict(subject.problem());
   const Document* document = &subject.document();
-  if (subject.held() != nullptr) {
-    const detail::HeldFiles& files = subject.held()->files();
+  if (detail::Access::held(subject) != nullptr) {
+    const detail::HeldFiles& files = detail::Access::held(subject)->files();
     if (files.documents.size() != 1 || !files.texts.empty() || !files.missing_states.empty()) {
-      return Verdict::cannot_tell(
+      return detail::undecided_verdict(
           "cannot tell, because a golden file holds one document and the subject has other files; "
           "compare them all with project.is_current(directory), or pass root.document(name) or "
           "project.documents().at(path)");

@@ -235,7 +235,7 @@ struct GuardCheck {
       Shape shape = body;
       shape.type = schema;
       shape.fitting = fitting;
-      Unfit problem = expectation.misfit(shape);
+      Unfit problem = Access::misfit(expectation, shape);
       if (!problem) return std::nullopt;
       if (!one.empty()) problem.cause.insert(0, joined({"in ", one, ", "}));
       if (is_better(problem, best)) best = std::move(problem);

@@ -124,7 +124,7 @@ class HeldSubject {
       }
     }
     Tape& tape = DocumentAccess::tape(blocks_);
-    for (const BlockTree::Entry& entry : module.tree().entries()) {
+    for (const BlockTree::Entry& entry : tree_of(module).entries()) {
       const std::size_t at = tape.size();
       tape.append(block_of(module, entry));
       DocumentAccess::tree(blocks_).add(tape, tape.cursor<BlockRef>(at), false, BlockTree::none);

@@ -26,7 +26,7 @@ struct SyntaxValue {
   [[nodiscard]] Expr expression() const {
     text::ShortText out;
     SyntaxPrinter<text::ShortText>(out, tree).print(node);
-    return Expr::from_native(std::move(out), precedence_of(node));
+    return from_native(std::move(out), precedence_of(node));
   }
 
   /// The parser's depth limit bounds the recursion.
@@ -102,17 +102,17 @@ class JsonRule final : public MatcherRule {
                             !root.empty() && !root.expands();
     if (!is_encoded) return record.reject(description(), place);
     const Value content(SyntaxValue{*root.begin(), tree});
-    const ParsedSyntax source = parse_for_secrets(place.reader().node());
-    match_content(TestedValue(content.node(), grammar::Reading::expression),
-                  JsonSecrets::of_call(place, source, content.node()), record);
+    const ParsedSyntax source = parse_for_secrets(node_of(place.reader()));
+    match_content(TestedValue(node_of(content), grammar::Reading::expression),
+                  JsonSecrets::of_call(place, source, node_of(content)), record);
   }
 
   /// Without `secrets`, the caller hides all that is recorded about a sensitive string.
   void match_content(const TestedValue& content, const std::optional<TestedSecrets>& secrets,
                      MatchRecord& record) const {
-    if (!secrets) return content_.match(content, record);
+    if (!secrets) return Access::match(content_, content, record);
     MatchRecord own = record.attempt();
-    content_.match(content.screened(*secrets), own);
+    Access::match(content_, content.screened(*secrets), own);
     // The matcher or another member may repeat a secret.
     SecretFilter filter;
     for (const NodeRef node : secrets->nodes) add_strings(node.as_value(), filter);

@@ -27,7 +27,7 @@ class JsonSecrets {
   /// @param text that string, or what is known of it
   static std::optional<TestedSecrets> of_text(const TestedValue& place, const ValueReader& content,
                                               std::string_view text) {
-    if (place.secrets() == nullptr || !content.node().is_compound()) return std::nullopt;
+    if (place.secrets() == nullptr || !node_of(content).is_compound()) return std::nullopt;
     if (place.is_sensitive() && !place.has_only_password()) return std::nullopt;
     JsonSecrets search;
     search.found_.filters = place.secrets()->filters;
@@ -38,13 +38,13 @@ class JsonSecrets {
       // The members are as secret as those of a plain value.
       Document plain;
       plain.add(Locals().set("content", content.to_value()));
-      search.add_members(content.node(), plain.local("content").node(),
+      search.add_members(node_of(content), node_of(plain.local("content")),
                          SubjectSecrets({{&plain, ""}}).nodes);
     } catch (const Error&) {
       // No document can hold it.
-      search.found_.hide_wholly(content.node());
+      search.found_.hide_wholly(node_of(content));
     }
-    if (search.is_copy(text)) search.found_.hide_wholly(content.node());
+    if (search.is_copy(text)) search.found_.hide_wholly(node_of(content));
     return std::move(search.found_);
   }
 
@@ -54,11 +54,11 @@ class JsonSecrets {
                                               ValueRef content) {
     if (!place.has_only_secret_pieces() || !source.ok()) return std::nullopt;
     const TestedSecrets& outer = *place.secrets();
-    const auto inner = outer.origins.find(place.reader().node());
+    const auto inner = outer.origins.find(node_of(place.reader()));
     const TestedSecrets::Origin call =
         inner != outer.origins.end()
             ? inner->second
-            : TestedSecrets::Origin{place.reader().node(), source.tree().root(), &outer};
+            : TestedSecrets::Origin{node_of(place.reader()), source.tree().root(), &outer};
     if (call.part.kind() != SyntaxKind::call || call.part.empty()) return std::nullopt;
     JsonSecrets search;
     search.found_.filters = outer.filters;

@@ -53,7 +53,7 @@ class ListRule final : public MatcherRule {
   [[nodiscard]] Unfit misfit(const Shape& shape) const override {
     const Shape element = shape.element();
     for (const testing::Matcher& expected : expected_)
-      if (Unfit problem = expected.misfit(element)) return problem;
+      if (Unfit problem = Access::misfit(expected, element)) return problem;
     return {};
   }
 
@@ -71,7 +71,7 @@ class ListRule final : public MatcherRule {
   /// On the string `"public-read"`, `contains("public")` may be meant as `substring`.
   static bool is_part_of_text(const testing::Matcher& expected, const TestedValue& place) {
     std::vector<EvaluatedValue> named;
-    return place.form() == Found::text && expected.wanted() == Wanted::string &&
+    return place.form() == Found::text && Access::wanted(expected) == Wanted::string &&
            name_values_of({expected}, named) &&
            place.primitive().as_string().find(named[0].as_string()) != std::string::npos;
   }
@@ -91,7 +91,7 @@ class ListRule final : public MatcherRule {
     for (std::size_t i = 0; i < expected_.size() || i < found.size(); ++i) {
       record.in(i, [&] {
         if (i >= expected_.size()) return record.fail(Wording::nothing(), found[i].wording());
-        expected_[i].match(i < found.size() ? found[i] : TestedValue(), record);
+        Access::match(expected_[i], i < found.size() ? found[i] : TestedValue(), record);
       });
     }
   }
@@ -170,11 +170,12 @@ class ListRule final : public MatcherRule {
   [[nodiscard]] bool has_only_more_members(const testing::Matcher& expected,
                                            const TestedValue& element,
                                            const MatchRecord& record) const {
-    if (kind_ != Kind::any_order || record.allows_more || expected.wanted() != Wanted::object)
+    if (kind_ != Kind::any_order || record.allows_more ||
+        Access::wanted(expected) != Wanted::object)
       return false;
     MatchRecord lenient = record.attempt();
     lenient.allows_more = true;
-    expected.match(element, lenient);
+    Access::match(expected, element, lenient);
     return !lenient.differs();
   }
 
@@ -186,7 +187,7 @@ class ListRule final : public MatcherRule {
     std::optional<MatchRecord> undecided;
     for (std::size_t i = start; i < found.size(); ++i) {
       MatchRecord attempt = record.attempt();
-      attempt.in(i, [&] { expected.match(found[i], attempt); });
+      attempt.in(i, [&] { Access::match(expected, found[i], attempt); });
       if (attempt.matches()) {
         record.take(std::move(attempt));
         return i;
@@ -230,19 +231,22 @@ class OneOrManyRule final : public MatcherRule {
 
   [[nodiscard]] Wanted wanted() const override { return Wanted::anything; }
   void match(const TestedValue& place, MatchRecord& record) const override {
-    if (place.form() == Found::unset) return many_.match(place, record);
-    if (place.form() != Found::list) return one_.match(place, record);
-    if (one_.wanted() != Wanted::list) return many_.match(place, record);
+    if (place.form() == Found::unset) return Access::match(many_, place, record);
+    if (place.form() != Found::list) return Access::match(one_, place, record);
+    if (Access::wanted(one_) != Wanted::list) return Access::match(many_, place, record);
     // The value itself is a list.
     const std::vector<TestedValue> found = place.elements();
-    (!found.empty() && found.front().form() == Found::list ? many_ : one_).match(place, record);
+    Access::match((!found.empty() && found.front().form() == Found::list ? many_ : one_), place,
+                  record);
   }
   [[nodiscard]] std::string description() const override {
     return shortened(one_.description() + ", or a list containing it");
   }
   [[nodiscard]] Unfit misfit(const Shape& shape) const override {
-    if (shape.form(Wanted::anything) != Found::list) return one_.misfit(shape);
-    return one_.wanted() == Wanted::list && !one_.misfit(shape) ? Unfit() : many_.misfit(shape);
+    if (shape.form(Wanted::anything) != Found::list) return Access::misfit(one_, shape);
+    return Access::wanted(one_) == Wanted::list && !Access::misfit(one_, shape)
+               ? Unfit()
+               : Access::misfit(many_, shape);
   }
 
  private:

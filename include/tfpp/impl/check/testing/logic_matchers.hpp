@@ -58,7 +58,7 @@ class NotRule final : public MatcherRule {
     MatchRecord attempt = record.attempt();
     // Advice about an unset argument applies to its whole matcher, which includes this one.
     if (place.form() != Found::unset) attempt.is_forbidden = !record.is_forbidden;
-    matcher_.match(place, attempt);
+    Access::match(matcher_, place, attempt);
     if (attempt.matches())
       return record.fail(description(), place.form() == Found::unset
                                             ? place.wording()
@@ -79,7 +79,7 @@ class NotRule final : public MatcherRule {
   [[nodiscard]] Unfit misfit(const Shape& shape) const override {
     if (!shape.problem && shape.form(Wanted::anything) == Found::list && is_for_one_element())
       return {joined({shape.name(), ": ", for_lists})};
-    return matcher_.misfit(shape);
+    return Access::misfit(matcher_, shape);
   }
 
  private:
@@ -87,8 +87,8 @@ class NotRule final : public MatcherRule {
       "it is a list; to forbid an element, write not_(is_or_contains(...))";
 
   [[nodiscard]] bool is_for_one_element() const {
-    return matcher_.wanted() != Wanted::object &&
-           outcome_of(matcher_.wanted(), Found::list) == Outcome::misfit;
+    return Access::wanted(matcher_) != Wanted::object &&
+           outcome_of(Access::wanted(matcher_), Found::list) == Outcome::misfit;
   }
 
   testing::Matcher matcher_;
@@ -101,7 +101,7 @@ class EveryRule final : public MatcherRule {
 
   [[nodiscard]] Wanted wanted() const override { return Wanted::anything; }
   void match(const TestedValue& place, MatchRecord& record) const override {
-    for (const testing::Matcher& part : parts_) part.match(place, record);
+    for (const testing::Matcher& part : parts_) Access::match(part, place, record);
   }
   [[nodiscard]] std::string description() const override {
     return shortened(joined({"(", descriptions_of(parts_, " and "), ")"}));
@@ -111,7 +111,7 @@ class EveryRule final : public MatcherRule {
   }
   [[nodiscard]] Unfit misfit(const Shape& shape) const override {
     for (const testing::Matcher& part : parts_)
-      if (Unfit problem = part.misfit(shape)) return problem;
+      if (Unfit problem = Access::misfit(part, shape)) return problem;
     return {};
   }
 
@@ -147,7 +147,7 @@ class AnyRule final : public MatcherRule {
     Unfit nowhere;
     bool fits = false;
     for (const testing::Matcher& alternative : alternatives_) {
-      const Unfit problem = alternative.misfit(shape);
+      const Unfit problem = Access::misfit(alternative, shape);
       fits = fits || !problem;
       if (!first) first = problem;
       if (shape.fitting != nullptr && !problem) shape.fitting->insert(&alternative);
@@ -164,17 +164,18 @@ class AnyRule final : public MatcherRule {
                                          const TestedValue& place,
                                          const MatchRecord& record) const {
     const auto outcome = [&](const testing::Matcher& one) {
-      return outcome_of(one.wanted(), place.form(one.wanted()));
+      return outcome_of(Access::wanted(one), place.form(Access::wanted(one)));
     };
     const auto is_for_it = [&](const testing::Matcher& one) {
-      return one.wanted() != Wanted::anything && outcome(one) == Outcome::ask;
+      return Access::wanted(one) != Wanted::anything && outcome(one) == Outcome::ask;
     };
     const auto differs = [&](const TestedValue& element) {
       return attempted(alternative, element, record).differs();
     };
     // Terraform may convert one primitive to another.
-    if (place.primitive().has_content() && alternative.wanted() != Wanted::object) return false;
-    return alternative.wanted() != Wanted::list && outcome(alternative) == Outcome::misfit &&
+    if (place.primitive().has_content() && Access::wanted(alternative) != Wanted::object)
+      return false;
+    return Access::wanted(alternative) != Wanted::list && outcome(alternative) == Outcome::misfit &&
            std::ranges::any_of(alternatives_, is_for_it) &&
            (place.form() != Found::list || std::ranges::all_of(place.elements(), differs));
   }

@@ -222,7 +222,7 @@ testing::Matcher make_matcher(Arguments&&... arguments) {
 inline MatchRecord attempted(const testing::Matcher& matcher, const TestedValue& place,
                              const MatchRecord& record) {
   MatchRecord attempt = record.attempt();
-  matcher.match(place, attempt);
+  Access::match(matcher, place, attempt);
   return attempt;
 }
 
@@ -230,7 +230,7 @@ inline MatchRecord attempted(const testing::Matcher& matcher, const TestedValue&
 inline bool name_values_of(const std::vector<testing::Matcher>& matchers,
                            std::vector<EvaluatedValue>& out) {
   return std::ranges::all_of(matchers, [&](const testing::Matcher& one) {
-    return one.rule() != nullptr && one.rule()->name_values(out);
+    return Access::rule(one) != nullptr && Access::rule(one)->name_values(out);
   });
 }
 

@@ -15,7 +15,8 @@ namespace detail {
 /// differs from `["a", "b"]`, and `contains("c")` from `"a"`.
 inline bool differs_as_list_and_element(const testing::Matcher& matcher, const TestedValue& place,
                                         const MatchRecord& record) {
-  if (place.form() != Found::list) return matcher.rule()->differs_from_list_of(place, record);
+  if (place.form() != Found::list)
+    return Access::rule(matcher)->differs_from_list_of(place, record);
   // Braces for a nested block may be meant for only some of its members.
   MatchRecord lenient = record.attempt();
   lenient.allows_more = record.allows_more || (place.is_provider_block() && !record.is_exact);
@@ -28,12 +29,6 @@ inline bool differs_as_list_and_element(const testing::Matcher& matcher, const T
 }  // namespace detail
 
 namespace testing {
-
-TFPP_INLINE Matcher Matcher::invalid(std::string error) {
-  Matcher out((detail::Shared<detail::MatcherRule>()));
-  out.error_ = std::move(error);
-  return out;
-}
 
 TFPP_INLINE std::string Matcher::description() const {
   return rule_ == nullptr ? error_ : rule_->description();

@@ -43,13 +43,13 @@ TFPP_INLINE testing::Matcher asking(std::function<Answer(const ValueReader&)> as
 }
 
 TFPP_INLINE testing::Matcher scoped(const testing::Matcher& matcher, bool allows_more) {
-  return make_matcher<ScopeRule>(matcher, allows_more).inherit_error(matcher);
+  return Access::inherit_error(make_matcher<ScopeRule>(matcher, allows_more), matcher);
 }
 
 /// Returns `whole`, which is invalid if one of its `parts` is.
 inline testing::Matcher made_of(const std::vector<testing::Matcher>& parts,
                                 testing::Matcher whole) {
-  for (const testing::Matcher& part : parts) whole.inherit_error(part);
+  for (const testing::Matcher& part : parts) Access::inherit_error(whole, part);
   return whole;
 }
 
@@ -60,27 +60,27 @@ TFPP_INLINE testing::Matcher any_alternative(std::initializer_list<testing::Matc
     std::vector<EvaluatedValue> named;
     return name_values_of({one}, named) && !named.empty();
   };
-  if (!std::ranges::all_of(alternatives, names_value) || !matches_everything(*any.rule()))
+  if (!std::ranges::all_of(alternatives, names_value) || !matches_everything(*Access::rule(any)))
     return any;
-  return testing::Matcher::invalid(
+  return detail::invalid_matcher(
       joined({"one_of: every value is ", any.description(), "; did you mean all_of?"}));
 }
 TFPP_INLINE testing::Matcher every_part(std::initializer_list<testing::Matcher> parts) {
   testing::Matcher every = made_of(parts, make_matcher<EveryRule>(parts));
-  if (!matches_nothing(*every.rule())) return every;
-  return testing::Matcher::invalid(
+  if (!matches_nothing(*Access::rule(every))) return every;
+  return detail::invalid_matcher(
       joined({"all_of: no value is ", every.description(), "; did you mean one_of or contains?"}));
 }
 
 TFPP_INLINE testing::Matcher compared(std::string_view relation, const ValueView& bound) {
   try {
     const Value value(bound);
-    const TestedValue place(value.node(), grammar::Reading::expression);
+    const TestedValue place(node_of(value), grammar::Reading::expression);
     if (place.form() == Found::number)
       return make_matcher<CompareRule>(relation, place.primitive().as_number());
-    return testing::Matcher::invalid(joined({"cannot compare with ", place.text()}));
+    return detail::invalid_matcher(joined({"cannot compare with ", place.text()}));
   } catch (const Error& error) {
-    return testing::Matcher::invalid(error.what());
+    return detail::invalid_matcher(error.what());
   }
 }
 
@@ -108,9 +108,9 @@ TFPP_INLINE Matcher Matcher::of_value(const ValueView& value) {
   if (value.is_absent()) return absent();
   try {
     const auto owner = std::make_shared<const Value>(value);
-    return detail::make_matcher<detail::ValueRule>(owner, owner->node());
+    return detail::make_matcher<detail::ValueRule>(owner, detail::node_of(*owner));
   } catch (const Error& error) {
-    return invalid(error.what());
+    return detail::invalid_matcher(error.what());
   }
 }
 
@@ -124,12 +124,12 @@ TFPP_INLINE Matcher anything() { return detail::make_matcher<detail::PresenceRul
 TFPP_INLINE Matcher absent() { return detail::make_matcher<detail::PresenceRule>(false); }
 
 TFPP_INLINE Matcher is_or_contains(const Matcher& element) {
-  return detail::make_matcher<detail::OneOrManyRule>(element, contains(element))
-      .inherit_error(element);
+  return detail::Access::inherit_error(
+      detail::make_matcher<detail::OneOrManyRule>(element, contains(element)), element);
 }
 
 TFPP_INLINE Matcher not_(const Matcher& matcher) {
-  return detail::make_matcher<detail::NotRule>(matcher).inherit_error(matcher);
+  return detail::Access::inherit_error(detail::make_matcher<detail::NotRule>(matcher), matcher);
 }
 
 TFPP_INLINE Matcher substring(std::string_view part) {
@@ -138,7 +138,7 @@ TFPP_INLINE Matcher substring(std::string_view part) {
 }
 
 TFPP_INLINE Matcher source_text(const Matcher& text) {
-  return detail::make_matcher<detail::SourceRule>(text).inherit_error(text);
+  return detail::Access::inherit_error(detail::make_matcher<detail::SourceRule>(text), text);
 }
 
 TFPP_INLINE Matcher literal(std::string_view text) { return Matcher(text); }
@@ -147,7 +147,7 @@ TFPP_INLINE Matcher expr_equal(std::string_view native) {
   try {
     return Matcher(expr(native));
   } catch (const Error& error) {
-    return Matcher::invalid(detail::joined({"expr_equal: ", error.what()}));
+    return detail::invalid_matcher(detail::joined({"expr_equal: ", error.what()}));
   }
 }
 
@@ -155,7 +155,7 @@ TFPP_INLINE Matcher regex(const std::string& pattern) {
   try {
     return detail::make_matcher<detail::RegexRule>(pattern);
   } catch (const std::runtime_error& error) {
-    return Matcher::invalid(
+    return detail::invalid_matcher(
         detail::joined({"regex: ", pattern, " is not a valid pattern: ", error.what()}));
   }
 }
@@ -163,13 +163,13 @@ TFPP_INLINE Matcher regex(const std::string& pattern) {
 TFPP_INLINE Matcher close_to(double number, double tolerance) {
   if (!detail::FloatBits(number).is_finite() || !detail::FloatBits(tolerance).is_finite() ||
       tolerance < 0)
-    return Matcher::invalid(
+    return detail::invalid_matcher(
         "close_to: expected a finite number and a finite, non-negative tolerance");
   return detail::make_matcher<detail::NearRule>(number, tolerance);
 }
 
 TFPP_INLINE Matcher json_text(const Matcher& content) {
-  return detail::make_matcher<detail::JsonRule>(content).inherit_error(content);
+  return detail::Access::inherit_error(detail::make_matcher<detail::JsonRule>(content), content);
 }
 
 }  // namespace testing

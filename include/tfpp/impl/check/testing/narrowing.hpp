@@ -70,7 +70,7 @@ class Narrowing {
     reading_.start(corrects_slips);
     MatchRecord record(reading_);
     for (const testing::Expectation& condition : conditions_)
-      condition.match(candidate.place, record);
+      Access::match(condition, candidate.place, record);
     return record;
   }
 

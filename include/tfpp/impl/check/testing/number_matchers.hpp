@@ -66,7 +66,7 @@ class NearRule final : public NumberRule {
   [[nodiscard]] bool accepts(const EvaluatedNumber& found) const override {
     if (found.is_infinite()) return false;
     const Value value(number(found.text()));
-    const std::optional<double> nearest = ValueReader(value.node(), {}).try_as<double>();
+    const std::optional<double> nearest = ValueReader(node_of(value), {}).try_as<double>();
     return nearest && std::abs(*nearest - number_) <= tolerance_;
   }
 

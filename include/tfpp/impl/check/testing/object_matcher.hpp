@@ -62,7 +62,7 @@ class ObjectRule final : public MatcherRule {
                                             ? known.find(member.name)->second
                                             : place.member(member.name));
       named.emplace(found.name, static_cast<bool>(member.computed_key));
-      record.in(member.name, [&] { member.matcher.match(found.place, record); });
+      record.in(member.name, [&] { Access::match(member.matcher, found.place, record); });
     }
     if (!record.allows_more) report_extra_members(place, named, record);
   }
@@ -80,7 +80,7 @@ class ObjectRule final : public MatcherRule {
   [[nodiscard]] Unfit misfit(const Shape& shape) const override {
     for (const Member& member : members_) {
       if (member.computed_key) return {};
-      if (Unfit problem = member.matcher.misfit(shape.member(member.name))) return problem;
+      if (Unfit problem = Access::misfit(member.matcher, shape.member(member.name))) return problem;
     }
     if (shape.allows_more) return {};
     for (const SchemaItem item : Shape::body_of(shape.type).attributes()) {
@@ -155,13 +155,13 @@ class ScopeRule final : public MatcherRule {
       : matcher_(std::move(matcher)), allows_more_(allows_more) {}
 
   [[nodiscard]] Wanted wanted() const override {
-    return matcher_.wanted() == Wanted::object ? Wanted::object : Wanted::anything;
+    return Access::wanted(matcher_) == Wanted::object ? Wanted::object : Wanted::anything;
   }
   void match(const TestedValue& place, MatchRecord& record) const override {
     MatchRecord inner = record.attempt();
     inner.allows_more = allows_more_;
     inner.is_exact = !allows_more_;
-    matcher_.match(place, inner);
+    Access::match(matcher_, place, inner);
     // This description also says whether there may be more members.
     if (place.form() == Found::unset && wanted() == Wanted::object && inner.differs())
       return record.reject(description(), place);
@@ -176,7 +176,7 @@ class ScopeRule final : public MatcherRule {
   [[nodiscard]] Unfit misfit(const Shape& shape) const override {
     Shape inner = shape;
     inner.allows_more = allows_more_;
-    return matcher_.misfit(inner);
+    return Access::misfit(matcher_, inner);
   }
 
  private:

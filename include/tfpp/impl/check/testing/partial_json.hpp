@@ -21,7 +21,7 @@ void for_each_part(ValueRef node, const EvaluatedValue& value, const F& f) {
   const EvaluatedValue* const some = OpenParts::elements_of(value);
   const std::vector<EvaluatedValue>& parts = (some == nullptr ? value : *some).elements();
   const auto enter = [&](ValueRef part, std::size_t index) {
-    if (index < parts.size()) for_each_part(part, parts[index].with_marks(value.marks()), f);
+    if (index < parts.size()) for_each_part(part, with_marks(parts[index], marks_of(value)), f);
   };
   if (node.is_list()) {
     std::size_t index = 0;
@@ -35,11 +35,12 @@ void for_each_part(ValueRef node, const EvaluatedValue& value, const F& f) {
 /// nodes are marked.
 inline void mark_texts(PlanMarks& marks, ValueRef node, const EvaluatedValue& planned) {
   for_each_part(node, planned, [&](ValueRef at, const EvaluatedValue& part) {
-    if (part.known_content() == nullptr) return;
+    if (Access::known_content(part) == nullptr) return;
     marks.texts.emplace(at, part);
     // A loop in a template drops the marks of its pieces.
-    const EvaluatedValue* const pieces = part.text_parts();
-    if (pieces != nullptr && has_mark(part.marks() | pieces->marks(), EvaluatedMarks::sensitive))
+    const EvaluatedValue* const pieces = Access::text_parts(part);
+    if (pieces != nullptr &&
+        has_mark(marks_of(part) | marks_of(*pieces), EvaluatedMarks::sensitive))
       marks.sensitive.push_back(at);
   });
   std::sort(marks.sensitive.begin(), marks.sensitive.end());
@@ -74,22 +75,22 @@ struct KnownParts {
 class PartialJson {
  public:
   explicit PartialJson(const EvaluatedValue& content) : value_(KnownParts{content}) {
-    marks_.not_computed.push_back(value_.node());
-    for_each_part(value_.node(), content, [&](ValueRef at, const EvaluatedValue& part) {
-      if (has_mark(part.marks(), EvaluatedMarks::sensitive)) marks_.sensitive.push_back(at);
-      if (!part.is_known() && !part.has_known_kind()) marks_.unsure.push_back(at);
+    marks_.not_computed.push_back(node_of(value_));
+    for_each_part(node_of(value_), content, [&](ValueRef at, const EvaluatedValue& part) {
+      if (has_mark(marks_of(part), EvaluatedMarks::sensitive)) marks_.sensitive.push_back(at);
+      if (!part.is_known() && !Access::has_known_kind(part)) marks_.unsure.push_back(at);
       if (OpenParts::elements_of(part) != nullptr) marks_.open.push_back(at);
       if (part.size() > 1 && (!part.has_known_size() || !part.has_known_order() ||
                               std::ranges::any_of(part.elements(), OpenParts::has_open_place)))
         marks_.unordered.push_back(at);
     });
-    mark_texts(marks_, value_.node(), content);
+    mark_texts(marks_, node_of(value_), content);
   }
   PartialJson(const PartialJson&) = delete;
   PartialJson& operator=(const PartialJson&) = delete;
   ~PartialJson() = default;
 
-  [[nodiscard]] TestedValue place() const { return {value_.node(), marks_, {}}; }
+  [[nodiscard]] TestedValue place() const { return {node_of(value_), marks_, {}}; }
 
  private:
   Value value_;

@@ -19,16 +19,16 @@ namespace tfpp::testing {
 
 TFPP_INLINE Verdict references(const Subject& subject, std::string_view from, std::string_view to) {
   using detail::joined;
-  if (!subject.problem().empty()) return Verdict::cannot_tell(subject.problem());
+  if (!subject.problem().empty()) return detail::undecided_verdict(subject.problem());
   bool has_source = false;
   std::set<std::string> others;
   std::string doubt;
   const detail::AttributeReferences attributes(to);
   std::vector<std::pair<const Document*, std::string>> modules;
-  if (subject.held() == nullptr) {
+  if (detail::Access::held(subject) == nullptr) {
     modules.emplace_back(&subject.document(), "");
   } else {
-    for (const auto* folder : subject.held()->reached())
+    for (const auto* folder : detail::Access::held(subject)->reached())
       modules.emplace_back(&*folder->directory, detail::HeldSubject::in_folder(folder->directory));
   }
   for (const auto& [module, folder] : modules) {
@@ -57,7 +57,7 @@ TFPP_INLINE Verdict references(const Subject& subject, std::string_view from, st
   }
   if (!has_source) return {false, joined({"there is no ", from, " that could refer to ", to})};
   if (!doubt.empty())
-    return Verdict::cannot_tell(
+    return detail::undecided_verdict(
         joined({"cannot tell whether ", from, " reads ", to, ", because ", doubt}));
   std::string message = joined({from, " does not refer to ", to});
   if (others.empty()) return {false, message += "; it refers to nothing"};

@@ -32,10 +32,10 @@ inline testing::Verdict round_trip_of(const Document& document, const std::strin
 namespace testing {
 
 TFPP_INLINE Verdict round_trips(const Subject& subject, const WriteOptions& options) {
-  if (!subject.problem().empty()) return Verdict::cannot_tell(subject.problem());
-  if (subject.held() == nullptr)
+  if (!subject.problem().empty()) return detail::undecided_verdict(subject.problem());
+  if (detail::Access::held(subject) == nullptr)
     return detail::round_trip_of(subject.document(), "the document", options);
-  const detail::HeldFiles& files = subject.held()->files();
+  const detail::HeldFiles& files = detail::Access::held(subject)->files();
   const auto judge = [&](const std::string& path, const Document& document) {
     WriteOptions own = options;
     own.override_file = own.override_file || detail::is_override_name(path);
@@ -44,7 +44,7 @@ TFPP_INLINE Verdict round_trips(const Subject& subject, const WriteOptions& opti
   for (const auto& [path, document] : files.documents)
     if (Verdict verdict = judge(path, document); !verdict) return verdict;
   for (const auto& [path, text] : files.texts) {
-    if (!subject.held()->is_read(path)) continue;
+    if (!detail::Access::held(subject)->is_read(path)) continue;
     const Loaded loaded = load(text.str(), {.name = path});
     if (!loaded)
       return {false, detail::joined({path, " does not load:\n", loaded.diagnostics().text()})};

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/check/testing/match_record.hpp>
+#include <tfpp/impl/meaning/evaluate/arithmetic.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -35,15 +35,15 @@ class SubjectSearch {
 
   Judgment judge(Quantifier quantifier, std::size_t count,
                  const std::vector<testing::Expectation>& expected) {
-    std::vector<testing::Expectation> tested = selector_.conditions();
+    std::vector<testing::Expectation> tested = Access::conditions(selector_);
     tested.insert(tested.end(), expected.begin(), expected.end());
-    const bool checks_inputs =
-        !selector_.conditions().empty() || (!expected.empty() && quantifier != Quantifier::some);
+    const bool checks_inputs = !Access::conditions(selector_).empty() ||
+                               (!expected.empty() && quantifier != Quantifier::some);
     if (std::string problem = prepare(checks_inputs); !problem.empty())
       return Judgment::cannot_tell(std::move(problem));
     const bool has_found = !found_.empty();
     BlockSearch search(selector_.description(), expected,
-                       Narrowing(selector_.conditions()).kept(std::move(found_)), [&] {
+                       Narrowing(Access::conditions(selector_)).kept(std::move(found_)), [&] {
                          return has_found ? nothing_meets_conditions(selector_.description())
                                           : suggestion();
                        });
@@ -79,7 +79,7 @@ class SubjectSearch {
       out.excluded.insert(own_address(one.address));
       ++uncertain[own_address(one.address)];
     }
-    for (const Candidate& one : Narrowing(selector_.conditions()).kept(std::move(found_))) {
+    for (const Candidate& one : Narrowing(Access::conditions(selector_)).kept(std::move(found_))) {
       const std::string address = own_address(one.address);
       out.excluded.erase(address);
       if (one.doubt.empty() && --uncertain[address] == 0) out.certain.insert(address);
@@ -92,16 +92,16 @@ class SubjectSearch {
   /// @param checks_inputs whether paths are compared with the variables of called modules
   std::string prepare(bool checks_inputs) {
     // `problem` is `noexcept`, so throw here if the document has been destroyed.
-    static_cast<void>(subject_.document().tree());
+    static_cast<void>(tree_of(subject_.document()));
     if (!subject_.problem().empty()) return subject_.problem();
-    if (std::string problem = selector_.problem(); !problem.empty()) return problem;
+    if (std::string problem = Access::problem(selector_); !problem.empty()) return problem;
     choose_schemas();
     select(checks_inputs && check_.body.row == grammar::module_block);
-    return Narrowing(selector_.conditions()).problem(check_, found_);
+    return Narrowing(Access::conditions(selector_)).problem(check_, found_);
   }
 
   [[nodiscard]] Judgment conclude_empty(Judgment passed, bool tests_values) const {
-    const std::string& type = selector_.block_type();
+    const std::string& type = Access::block_type(selector_);
     if (type != "local" && find_top_level(type) == nullptr) {
       return Judgment::cannot_tell(text::printable(
           joined({"cannot tell, because there is no block type \"", type,
@@ -118,7 +118,7 @@ class SubjectSearch {
   /// A value may be secret because of what a called module does with it.
   const SubjectSecrets& secrets() {
     if (secrets_ != nullptr) return *secrets_;
-    if (trees_ == nullptr && subject_.directory() != nullptr)
+    if (trees_ == nullptr && Access::directory(subject_) != nullptr)
       trees_ = subject_.read_modules_(subject_);
     SubjectSecrets::Files files;
     if (trees_ == nullptr) {
@@ -128,7 +128,8 @@ class SubjectSearch {
         for (const ModuleTree::TreeNode& node : tree.nodes())
           files.emplace_back(node.scope.document, node.directory->path() + "/main.tf");
     }
-    const HeldFiles* const held = subject_.held() == nullptr ? nullptr : &subject_.held()->files();
+    const HeldFiles* const held =
+        Access::held(subject_) == nullptr ? nullptr : &Access::held(subject_)->files();
     return *(secrets_ = SubjectSecrets::of(files, held, indexes_.front()->secrets()));
   }
 
@@ -139,48 +140,51 @@ class SubjectSearch {
   }
 
   [[nodiscard]] std::string unsearched_modules() const {
-    const bool is_one_file = subject_.held() == nullptr && subject_.directory() == nullptr;
-    std::string uncalled = subject_.held() == nullptr ? "" : subject_.held()->uncalled_modules();
-    if (calls_ == 0 || is_one_file != selector_.enters_modules()) return uncalled;
+    const bool is_one_file =
+        Access::held(subject_) == nullptr && Access::directory(subject_) == nullptr;
+    std::string uncalled =
+        Access::held(subject_) == nullptr ? "" : Access::held(subject_)->uncalled_modules();
+    if (calls_ == 0 || is_one_file != Access::enters_modules(selector_)) return uncalled;
     return joined({"\n  not searched, because the ",
                    is_one_file ? "subject is one file: " : "selector does not enter modules: ",
                    first_call_, calls_ == 1 ? "" : " and the other module calls", uncalled});
   }
 
   void choose_schemas() {
-    check_.attribute = selector_.attribute();
-    check_.body.row = find_top_level(selector_.block_type());
+    check_.attribute = Access::attribute(selector_);
+    check_.body.row = find_top_level(Access::block_type(selector_));
     if (check_.body.row != nullptr) check_.kind = schema_kind_of(*check_.body.row);
-    const std::vector<std::string>& parts = selector_.parts();
+    const std::vector<std::string>& parts = Access::parts(selector_);
     const bool has_type = check_.kind || parts.size() > 1;
     check_.type = has_type ? parts.front() : "";
     if (!has_type || parts.size() > 1) check_.name = parts.back();
-    check_.schemas = subject_.held() != nullptr ? subject_.held()->schemas()
-                                                : supplied_schemas(subject_.document());
+    check_.schemas = Access::held(subject_) != nullptr ? Access::held(subject_)->schemas()
+                                                       : supplied_schemas(subject_.document());
     // Other kinds of files have other blocks of the same names.
     if (subject_.document().kind() != FileKind::configuration) check_.body.row = nullptr;
   }
 
   /// @param reads_modules whether to read the called modules even if the selector stays outside
   void select(bool reads_modules) {
-    if (const HeldSubject* held = subject_.held()) {
+    if (const HeldSubject* held = Access::held(subject_)) {
       trees_ = subject_.read_modules_(subject_);
       for (const ModuleTree& tree : trees_->all)
         select_in(tree, HeldSubject::in_folder(tree.root()));
       for (const std::string& name : held->files().missing_states) {
-        if (!selector_.selects(grammar::data_block.name, grammar::remote_state_type, name))
+        if (!Access::selects(selector_, grammar::data_block.name, remote_state_type, name))
           continue;
         left_out_ = joined({"data.terraform_remote_state.", name,
                             " was left out: add both roots to a Project, and test that"});
       }
-    } else if (subject_.directory() != nullptr && (selector_.enters_modules() || reads_modules)) {
+    } else if (Access::directory(subject_) != nullptr &&
+               (Access::enters_modules(selector_) || reads_modules)) {
       trees_ = subject_.read_modules_(subject_);
       select_in(trees_->all.front(), {});
     } else {
       scope_.document = &subject_.document();
       select_in(scope_);
     }
-    keep_types_with(selector_.attribute(), found_);
+    keep_types_with(Access::attribute(selector_), found_);
   }
 
   void select_in(const ModuleTree& tree, std::string_view folder) {
@@ -194,7 +198,7 @@ class SubjectSearch {
           found.origin += joined({" (in ", std::to_string(node.calls), " module calls)"});
         found.origin += folder;
       }
-      if (!selector_.enters_modules()) return;
+      if (!Access::enters_modules(selector_)) return;
     }
     if (left_out_.empty()) left_out_ = tree.left_out();
   }
@@ -205,18 +209,18 @@ class SubjectSearch {
     const BlockIndex::Blocks& calls = index.starting_with(grammar::module_block.name);
     if (calls_ == 0 && !calls.empty()) first_call_ = calls.front().address();
     calls_ += calls.size();
-    if (selector_.block_type() == "local") return select_locals(document);
-    std::string key = selector_.block_type();
+    if (Access::block_type(selector_) == "local") return select_locals(document);
+    std::string key = Access::block_type(selector_);
     const BlockIndex::Blocks& any = index.starting_with(key);
-    const std::vector<std::string>& parts = selector_.parts();
+    const std::vector<std::string>& parts = Access::parts(selector_);
     for (std::size_t i = 0; !any.empty() && i < any.front().label_count() && i < parts.size() &&
                             parts[i].find_first_of("*?") == std::string::npos;
          ++i)
       key.append(".").append(parts[i]);
     for (const BlockView& block : index.starting_with(key)) {
       std::vector<std::string_view> names = block.labels();
-      if (block.row() == grammar::provider_block) names.push_back(alias_of(block.node()));
-      if (!selector_.selects(names)) continue;
+      if (block.row() == grammar::provider_block) names.push_back(alias_of(node_of(block)));
+      if (!Access::selects(selector_, names)) continue;
       Candidate& found = found_.emplace_back(
           Candidate{block.address(), {}, TestedValue(block, schema_of(block, document), &module)});
       if (block.row() == grammar::module_block) {
@@ -224,10 +228,10 @@ class SubjectSearch {
         called_.insert(child == module.called.end() ? nullptr : child->second->document);
       }
       if (check_.kind || block.row() == grammar::provider_block) found.type = block.label(0);
-      if (block.node().is_built()) found.origin = joined({" (", to_text(block.where()), ")"});
+      if (node_of(block).is_built()) found.origin = joined({" (", to_text(block.where()), ")"});
       // The template may have this block under another address.
       if (const char* const file =
-              is_rendered(block.node()) ? loaded_file_of(block.node()) : nullptr;
+              is_rendered(node_of(block)) ? loaded_file_of(node_of(block)) : nullptr;
           file != nullptr && *file != '\0')
         found.origin = joined({" (", text::printable(file), ")"});
     }
@@ -235,12 +239,12 @@ class SubjectSearch {
 
   void select_locals(const Document& document) {
     const auto add = [&](std::string_view name, const ValueReader& value) {
-      if (value && selector_.selects({name}))
+      if (value && Access::selects(selector_, std::vector{name}))
         found_.push_back({BlockAddress::of_local(name).text(),
                           {},
-                          TestedValue(value.node(), value.place().reading)});
+                          TestedValue(node_of(value), place_of(value).reading)});
     };
-    const std::string& name = selector_.parts().front();
+    const std::string& name = Access::parts(selector_).front();
     if (name.find_first_of("*?") == std::string::npos) return add(name, document.local(name));
     for (const ArgumentView& local : document.locals()) add(local.name, local.value);
   }
@@ -255,11 +259,11 @@ class SubjectSearch {
   /// Returns the message for a selector that selects nothing.
   [[nodiscard]] std::string suggestion() const {
     std::string message = joined({"there is no ", selector_.description()});
-    const testing::Selector any = testing::blocks(selector_.block_type());
+    const testing::Selector any = testing::blocks(Access::block_type(selector_));
     SubjectSearch everything(subject_, any);
     const TestedModule own{&subject_.document()};
     everything.select_in(own);
-    const std::string wanted = selector_.wanted();
+    const std::string wanted = Access::wanted(selector_);
     const Candidate* nearest = nullptr;
     SimilarNames similar(wanted);
     std::vector<const Candidate*> others;

@@ -65,7 +65,8 @@ struct SubjectSecrets {
     // Any local value may be the one that a secret names by mistake.
     if (!has_all_files || !index.all().lacks_local()) return;
     for (const auto& file : files)
-      for (const ArgumentView& local : file.first->locals()) nodes.hide_wholly(local.value.node());
+      for (const ArgumentView& local : file.first->locals())
+        nodes.hide_wholly(node_of(local.value));
   }
   SubjectSecrets(const SubjectSecrets&) = delete;
   SubjectSecrets& operator=(const SubjectSecrets&) = delete;

@@ -58,7 +58,7 @@ TFPP_INLINE TestedValue::TestedValue(ValueRef value, const PlanMarks& marks, Sch
 
 TFPP_INLINE TestedValue::TestedValue(const BlockView& block, SchemaItem schema,
                                      const TestedModule* module)
-    : type_(schema.type()), is_element_(true), module_(module), top_(block.node()) {
+    : type_(schema.type()), is_element_(true), module_(module), top_(node_of(block)) {
   hold({block});
   labels_ = block.label_count();
 }
@@ -211,7 +211,7 @@ TFPP_INLINE void TestedValue::open(NodeRef generator) {
   } else if (form_ == Found::list || form_ == Found::object) {
     form_ = Found::list;
     doubt_ = "a dynamic block may generate more";
-    const NodeRef last = value_ ? NodeRef(value_) : NodeRef(blocks_.back().node());
+    const NodeRef last = value_ ? NodeRef(value_) : NodeRef(node_of(blocks_.back()));
     follows_generator_ = follows_generator_ || generator < last;
   }
 }
@@ -268,7 +268,7 @@ TFPP_INLINE EvaluatedValue TestedValue::partial_text() const {
 TFPP_INLINE std::optional<OpenText> TestedValue::open_text() const {
   if (!is_in_plan()) return is_expression() ? OpenText::of(reader()) : std::nullopt;
   const EvaluatedValue text = partial_text();
-  const EvaluatedValue* const parts = text.text_parts();
+  const EvaluatedValue* const parts = Access::text_parts(text);
   if (parts == nullptr) return std::nullopt;
   OpenText out;
   for (const EvaluatedValue& part : parts->elements())
@@ -422,29 +422,29 @@ TFPP_INLINE TestedValue TestedValue::in_object(std::string_view name) const {
 }
 
 TFPP_INLINE TestedValue TestedValue::in_body(const BlockView& body, std::string_view name) const {
-  const StepMeaning step = resolve_step(body.row(), name, body.items());
+  const StepMeaning step = resolve_step(body.row(), name, Access::items(body));
   const bool is_free = step.is_unlisted();
   TestedValue out = is_free ? named_part(name) : part({});
   out.is_argument_ = is_free && body.row().content == grammar::Content::provider_schema;
   std::vector<BlockView> nested;
   for (const NodeRef block : step.blocks)
-    if (block.as_block()) nested.emplace_back(block.as_block(), body.owner());
+    if (block.as_block()) nested.emplace_back(block.as_block(), Access::owner(body));
   const ValueReader value = body.get(name);
   if (value && !nested.empty())
     return unknown(joined({"both an argument and blocks named ", name}));
   if (value) {
     out.is_ordered_ = step.own_argument != nullptr && step.own_argument->ordered;
     if (!out.item_) out.may_be_blocks_ = step.may_hold_blocks;
-    const ArgumentRef argument = body.items().argument(name);
+    const ArgumentRef argument = Access::items(body).argument(name);
     out.is_list_of_blocks_ = argument && argument.looks_like_blocks();
     out.is_sensitive_ =
         (name == "default" || name == "value") && !value.is_expr() && is_declared_sensitive(body);
-    out.hold_member(value.node(), value.place().reading);
+    out.hold_member(node_of(value), place_of(value).reading);
   } else if (!nested.empty()) {
     out.hold(std::move(nested));
   } else {
     const BlockView escape = body.block(grammar::schema_escape_block.name);
-    if (is_free && escape.node()) return in_body(escape, name);
+    if (is_free && node_of(escape)) return in_body(escape, name);
     out.leave_unset(name, *this);
     out.note_default(body.row(), name);
   }
@@ -546,7 +546,7 @@ TFPP_INLINE bool TestedValue::has_sensitive_part() const {
   if (is_sensitive_) return true;
   if (secrets_ != nullptr && !is_in_plan()) {
     const auto has_secret = [&](const BlockView& block) {
-      return secrets_->are_in(block.node()) && !is_declared_sensitive(block);
+      return secrets_->are_in(node_of(block)) && !is_declared_sensitive(block);
     };
     if (secrets_->are_in(value_) || std::ranges::any_of(blocks_, has_secret)) return true;
   }
@@ -603,8 +603,8 @@ TFPP_INLINE std::string TestedValue::text() const {
   std::string out;
   for (const BlockView& block : blocks_) {
     out += out.empty() ? "" : ", ";
-    const bool is_hidden = is_declared_sensitive(block) || has_copy_in(block.node(), secrets_);
-    out += is_hidden ? std::string(sensitive_text) : compact_body(block.node());
+    const bool is_hidden = is_declared_sensitive(block) || has_copy_in(node_of(block), secrets_);
+    out += is_hidden ? std::string(sensitive_text) : compact_body(node_of(block));
     if (out.size() > 200) break;
   }
   return shortened(blocks_.size() == 1 ? out : joined({"[", out, "]"}));

@@ -36,9 +36,9 @@ class SourceRule final : public MatcherRule {
   void match(const TestedValue& place, MatchRecord& record) const override {
     if (place.is_in_plan())
       return record.doubt(description(), place, "a plan has no expressions; test the document");
-    if (!place.is_expression()) return text_.match(place, record);
+    if (!place.is_expression()) return Access::match(text_, place, record);
     const Value source(source_of(place));
-    text_.match(TestedValue(source.node(), grammar::Reading::literal_data), record);
+    Access::match(text_, TestedValue(node_of(source), grammar::Reading::literal_data), record);
   }
   [[nodiscard]] std::string description() const override {
     return "source text: " + text_.description();

@@ -149,7 +149,7 @@ class ValueRule final : public MatcherRule {
     if (!known) return true;
     const std::string text =
         convert(expected_.primitive(), EvaluatedType::string()).value.as_string();
-    return known->may_be(text) || (known->may_be_number() && grammar::converts_to_number(text));
+    return known->may_be(text) || (known->may_be_number() && converts_to_number(text));
   }
 
   std::shared_ptr<const Value> owner_;

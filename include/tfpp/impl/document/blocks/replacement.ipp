@@ -72,7 +72,7 @@ TFPP_INLINE void mark_discarding(Tape& tape, NodeRef node) noexcept {
 }
 
 TFPP_INLINE void mark_discarding(StoredValue& value) noexcept {
-  mark_discarding(value.tape_, value.node());
+  mark_discarding(value.tape_, node_of(value));
 }
 
 TFPP_NOINLINE inline void replace_collection(BodyStore& body, const Name& name,
@@ -83,7 +83,7 @@ TFPP_NOINLINE inline void replace_collection(BodyStore& body, const Name& name,
   if (!after || (body.is_block() && !body.node().is_built())) return;
   const bool takes_all = after.reading() == grammar::Reading::all_or_relative_traversals;
   if (takes_all && after.value().is_text()) return;
-  if (!(takes_all && before.node().is_text()) && !loses_elements(before.node(), after.value()))
+  if (!(takes_all && node_of(before).is_text()) && !loses_elements(node_of(before), after.value()))
     return;
   Tape items;
   items.append(body.items());

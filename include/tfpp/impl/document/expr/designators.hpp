@@ -40,7 +40,7 @@ concept ViewedByTemplate = !std::derived_from<T, View> &&
 
 #if TFPP_DROPS_DESIGNATORS
 
-/// Internal. Defines an explicit twin of a converting constructor of the class template `Class`.
+/// Defines an explicit twin of a converting constructor of the class template `Class`.
 /// Conversions do not see it and parentheses may call it, but braces that select it are an error.
 /// It cannot be a template, which g++ 12 would overlook. The tag gives it a symbol of its own.
 #define TFPP_TWIN(Class, Parameter, constraint)                                            \
@@ -48,7 +48,7 @@ concept ViewedByTemplate = !std::derived_from<T, View> &&
       constraint && detail::drops_designators("write {{key, value}}, not {.key = value}")) \
       : Class(converted<Parameter>(value)) {}
 
-/// Internal. Defines the twins for the usual types of values.
+/// Defines the twins for the usual types of values.
 /// @param for_expressions a further constraint on the twin for `Expr`
 #define TFPP_TWINS(Class, for_expressions)                                      \
   template <class Parameter>                                                    \

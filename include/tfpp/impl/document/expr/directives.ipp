@@ -15,7 +15,7 @@ TFPP_INLINE Expr template_if(const ValueView& condition, const ValueView& yes,
   detail::append_operand(start, condition, Precedence::conditional);
   start += " }";
   Template out;
-  out.interpolate(Expr::from_template(std::move(start))).interpolate(yes);
+  out.interpolate(detail::from_template(std::move(start))).interpolate(yes);
   const Expr otherwise = Template().interpolate(no).expr();
   if (!otherwise.view().text.empty())
     out.interpolate(detail::template_piece("%{ else }")).interpolate(otherwise);

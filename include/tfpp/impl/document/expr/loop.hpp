@@ -32,7 +32,7 @@ class Loop {
 
   Expr key();
   [[nodiscard]] Expr value() const {
-    return Expr::from_native(text::ShortText(value_), Precedence::primary);
+    return from_native(text::ShortText(value_), Precedence::primary);
   }
 
   void set_collection(const ValueView& collection) { print(collection_, collection); }

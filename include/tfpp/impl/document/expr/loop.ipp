@@ -46,7 +46,7 @@ TFPP_INLINE Loop::~Loop() { --open_loops; }
 
 TFPP_INLINE Expr Loop::key() {
   has_key_ = true;
-  return Expr::from_native(text::ShortText(key_), Precedence::primary);
+  return from_native(text::ShortText(key_), Precedence::primary);
 }
 
 TFPP_INLINE Expr Loop::tuple() {
@@ -56,7 +56,7 @@ TFPP_INLINE Expr Loop::tuple() {
   append_renamed(out, result_.view());
   append_condition(out);
   out += ']';
-  return Expr::from_native(std::move(out), Precedence::primary);
+  return from_native(std::move(out), Precedence::primary);
 }
 
 TFPP_INLINE Expr Loop::object() {
@@ -69,7 +69,7 @@ TFPP_INLINE Expr Loop::object() {
   if (groups_) out += "...";
   append_condition(out);
   out += " }";
-  return Expr::from_native(std::move(out), Precedence::primary);
+  return from_native(std::move(out), Precedence::primary);
 }
 
 TFPP_INLINE Expr Loop::directive(std::string_view content) {
@@ -79,7 +79,7 @@ TFPP_INLINE Expr Loop::directive(std::string_view content) {
   out += " }";
   append_renamed(out, result_.view());
   out += "%{ endfor }";
-  return Expr::from_template(std::move(out));
+  return from_template(std::move(out));
 }
 
 TFPP_INLINE void Loop::print(text::ShortText& out, const ValueView& value) {

@@ -64,10 +64,10 @@ TFPP_INLINE Expr to_expr(const SyntaxTree& tree, bool is_template) {
   SyntaxPrinter<text::ShortText> printer(out, tree);
   if (is_template) {
     printer.print_template();
-    return Expr::from_template(std::move(out));
+    return detail::from_template(std::move(out));
   }
   printer.print();
-  return Expr::from_native(std::move(out), operand_precedence(tree.root()));
+  return detail::from_native(std::move(out), operand_precedence(tree.root()));
 }
 
 }  // namespace detail

@@ -74,11 +74,11 @@ TFPP_INLINE Expr to_expr(const ValueView& value) {
     // Store the string as a template, so that it can be spliced into other templates.
     detail::text::scan(*text);
     detail::text::append_template_escaped(out, *text);
-    return Expr::from_template(std::move(out));
+    return detail::from_template(std::move(out));
   }
   detail::NativePrinter printer(out, Precedence::conditional);
   printer.print_with_comments(value);
-  return Expr::from_native(std::move(out), printer.precedence());
+  return detail::from_native(std::move(out), printer.precedence());
 }
 
 TFPP_INLINE Expr Expr::attr(std::string_view name) const {

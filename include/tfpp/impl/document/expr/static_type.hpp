@@ -64,7 +64,7 @@ constexpr bool converts(KnownType from, KnownType to) noexcept {
     if (wanted == TypeKind::any) return to.is(types::Word::any);
     // `any_tuple` stands for every sequence.
     if (wanted == TypeKind::tuple) return grammar::is_sequence(given);
-    if (!grammar::kind_converts(given, wanted)) return false;
+    if (!kind_converts(given, wanted)) return false;
     if (!grammar::is_collection(given) || !grammar::is_collection(wanted)) return true;
     from = from.element();
     to = to.element();

@@ -172,7 +172,7 @@ inline Expr as_string_template(Expr parts) {
   const ParsedSyntax parsed = parse_template(parts.view().text);
   const SyntaxKind kind = parsed.ok() ? parsed.tree().root().kind() : SyntaxKind::text;
   if (kind == SyntaxKind::text || kind == SyntaxKind::template_text) return parts;
-  return Expr::from_template(text::ShortText(joined({"${\"\"}", parts.view().text})));
+  return detail::from_template(text::ShortText(joined({"${\"\"}", parts.view().text})));
 }
 
 TFPP_NOINLINE inline Expr fill_template(std::string_view format, bool is_plain,

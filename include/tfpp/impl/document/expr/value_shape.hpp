@@ -3,6 +3,7 @@
 
 #include <tfpp/api/expr/value_sink.hpp>
 #include <tfpp/api/text/number.hpp>
+#include <tfpp/impl/base/access.hpp>
 
 #include <concepts>
 #include <optional>
@@ -30,7 +31,7 @@ concept AlwaysText = TextLike<T> && !(std::is_convertible_v<const T&, double> &&
 /// node to other sinks.
 template <class T>
 concept StoresNode = requires(ValueSink& sink, const T& t) {
-  T::emit_stored(sink, t.node().id());
+  Access::emitter<T>()(sink, Access::node(t).id());
 };
 
 template <class T>

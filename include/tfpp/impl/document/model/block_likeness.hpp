@@ -16,7 +16,7 @@
 namespace tfpp::detail {
 
 inline bool is_built_in_resource(BlockRef block) noexcept {
-  return grammar::find_built_in_resource(block.row(), block.label(0)) != nullptr;
+  return find_built_in_resource(block.row(), block.label(0)) != nullptr;
 }
 
 /// Returns whether `argument` of `block` is at a position that a provider defines.

@@ -99,8 +99,8 @@ class OriginCopier {
 
   /// Records that the entry `to` has the content of the entry `from`.
   void copy(std::uint32_t from, std::size_t to) {
-    const BlockTree::Entry& entry = from_.tree().entry(from);
-    const std::size_t serial = into_.tree().entries()[to].serial;
+    const BlockTree::Entry& entry = tree_of(from_).entry(from);
+    const std::size_t serial = tree_of(into_).entries()[to].serial;
     if (entry.origin != none && !source_.text.empty())
       target().add_link(serial, own_file(), entry.origin);
     if (inherited_ != nullptr) copy_links(inherited_->latest(entry.serial), serial);

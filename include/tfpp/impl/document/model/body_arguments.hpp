@@ -57,8 +57,9 @@ inline void replace_argument(BodyStorage& body, ArgumentRef existing, const Name
   // Editing part of a value that was loaded from JSON does not decide that it is an argument.
   const bool stays_undecided = !is_known(where) && !existing.is_decided();
   const bool stays_data = !is_known(where) && existing.is_from_data();
-  body.note_depth(append_checked_argument(tape, body.row(), name.key(), name.is_listed(), value,
-                                          body.items_offset(), stays_undecided ? nullptr : &where));
+  body.note_depth(append_checked_argument(tape, body.row(), Access::key(name), name.is_listed(),
+                                          value, body.items_offset(),
+                                          stays_undecided ? nullptr : &where));
   if (stays_data) TapeBuilder(tape).mark_may_be_blocks(last);
   if (const CommentCode* const code = body.comment_code()) return code->replace(body, place, last);
   body.move_last_to(place, last);
@@ -67,7 +68,7 @@ inline void replace_argument(BodyStorage& body, ArgumentRef existing, const Name
 /// Gives the argument `name` the comments of `value`, from which it was just set.
 inline void place_comments(BodyStorage& body, const Name& name, const StoredValue& value) {
   if (const CommentCode* const code = code_of(comments_of(value)))
-    code->place(body, name.view(), value, value.node());
+    code->place(body, name.view(), value, node_of(value));
 }
 
 /// Adds, replaces or removes an argument. `value` must not use the body.
@@ -78,25 +79,26 @@ inline void store_argument(BodyStorage& body, const Name& name, const ValueView&
                            const StoredValue* commented = nullptr) {
   const std::size_t at = body.tape().size();
   try {
-    if (const ArgumentRef existing = body.argument(name.key())) [[unlikely]] {
+    if (const ArgumentRef existing = body.argument(Access::key(name))) [[unlikely]] {
       if (value.is_absent()) return body.erase(existing);
       replace_argument(body, existing, name, value, where);
       // Comments above the argument may have moved it.
-      body.erase_namesakes(body.tape().offset_of(body.argument(name.key())));
+      body.erase_namesakes(body.tape().offset_of(body.argument(Access::key(name))));
       if (commented != nullptr) place_comments(body, name, *commented);
       return;
     }
     if (value.is_absent()) return;
-    if (body.index().may_be_block(name.key()) && body.first_block(name.view()))
+    if (body.index().may_be_block(Access::key(name)) && body.first_block(name.view()))
       fail_block_exists(name.view());
     const bool is_listed = name.is_listed();
     if (is_listed) body.require_validation();
-    const std::uint16_t depth = append_argument(body.open_tape(), body.row(), name.key(), is_listed,
-                                                value, body.items_offset(), &where, is_checked);
+    const std::uint16_t depth =
+        append_argument(body.open_tape(), body.row(), Access::key(name), is_listed, value,
+                        body.items_offset(), &where, is_checked);
     const CommentCode* const code =
         commented == nullptr ? nullptr : code_of(comments_of(*commented));
     body.commit_argument(code == nullptr ? at : code->place_on_new(body, at, *commented),
-                         name.key(), depth);
+                         Access::key(name), depth);
   } catch (...) {
     undo(body, at, name.view());
   }
@@ -129,18 +131,18 @@ TFPP_NOINLINE inline void add_new_argument(BodyStorage& body, const Name& name,
   if (value.is_absent() || !is_inert(value)) return set_any_argument(body, name, value, where);
   const std::size_t at = body.tape().size();
   try {
-    append_usual_name(body.open_tape(), name.key(), where);
+    append_usual_name(body.open_tape(), Access::key(name), where);
     body.note_depth(append_value(body.open_tape(), EncodeMode::any, value));
   } catch (...) {
     undo(body, at, name.view());
   }
-  body.commit_new_argument(name.key());
+  body.commit_new_argument(Access::key(name));
 }
 
 /// Validates and sets an argument. The body is unchanged if this throws.
 TFPP_NOINLINE inline void set_argument(BodyStorage& body, const Name& name, const ValueView& value,
                                        std::source_location where) {
-  const text::KeyText& key = name.key();
+  const text::KeyText& key = Access::key(name);
   if (!is_usual_argument(body.row(), key) || !body.index().is_new(key) ||
       !body.tape().has_room(simple_value_room)) [[unlikely]]
     return set_any_argument(body, name, value, where);
@@ -155,7 +157,7 @@ inline void set_from_data(BodyStorage& body, const Name& name, ValueRef value,
   set_argument(body, name, Stored{value}, where);
   if (!value.is_compound()) return;
   TapeBuilder(body.open_tape())
-      .mark_may_be_blocks(body.tape().offset_of(body.argument(name.key())));
+      .mark_may_be_blocks(body.tape().offset_of(body.argument(Access::key(name))));
 }
 
 /// Sets the arguments of a braced list. Throws `Error` if one is already set.
@@ -163,7 +165,7 @@ TFPP_NOINLINE inline void set_arguments(BodyStorage& body,
                                         std::initializer_list<MemberView> arguments) {
   for (const MemberView& argument : arguments) {
     const Name name = name_of(argument);
-    if (body.argument(name.key()))
+    if (body.argument(Access::key(name)))
       change_or_undo(body, name.view(), [&] { fail_set_twice(name.view()); });
     set_argument(body, name, argument.value, no_location);
   }
@@ -174,10 +176,10 @@ inline void extend_list(BodyStorage& body, const Name& name,
                         std::initializer_list<ValueView> elements,
                         void (*check)(std::string_view)) {
   const auto set = [&](const ValueView& list) { set_argument(body, name, list, no_location); };
-  if (const ArgumentRef existing = body.argument(name.key())) {
+  if (const ArgumentRef existing = body.argument(Access::key(name))) {
     // Copy the value, because growing the tape may move it.
     const Value before(Stored{existing.value()});
-    return set(ExtendedList{before.node(), elements, check});
+    return set(ExtendedList{node_of(before), elements, check});
   }
   // A single expression, the usual case, needs no flattening.
   const Expr* const only = elements.size() == 1 ? elements.begin()->as_expr() : nullptr;
@@ -192,7 +194,7 @@ inline void make_sets_of_instances(BodyStorage& body) {
   for (const grammar::Argument& listed : body.row().arguments) {
     if (listed.role != grammar::Role::for_each) continue;
     const Name name(listed.name);
-    const ArgumentRef argument = body.argument(name.key());
+    const ArgumentRef argument = body.argument(Access::key(name));
     if (!argument || !is_list_of_instances(listed, argument.value())) continue;
     const Value list(Stored{argument.value()});
     replace_argument(body, argument, name, list);

@@ -20,7 +20,7 @@ namespace tfpp::detail {
 inline const grammar::BlockType& place_nested(const grammar::BlockType& parent, const Name& type,
                                               Labels labels) {
   // Most nested blocks are defined by a provider and may have any labels.
-  if (type.key().is_unlisted() && labels.size() <= max_labels &&
+  if (Access::key(type).is_unlisted() && labels.size() <= max_labels &&
       parent.content == grammar::Content::provider_schema) [[likely]] {
     return grammar::provider_nested_block;
   }
@@ -48,7 +48,7 @@ inline ValueRef model_for(Items items, ValueRef list, const AttributeBlocks& at)
 /// @throws Error if the argument's value cannot represent blocks.
 inline bool extend_argument(BodyStorage& parent, const Name& type, Labels labels,
                             const BodyStorage& body, bool is_list = false) {
-  ArgumentRef existing = parent.argument(type.key());
+  ArgumentRef existing = parent.argument(Access::key(type));
   if (!existing) return false;
   const Items items = body.items();
   // Static blocks on both sides of a `dynamic` block are in two arguments of one name.
@@ -73,8 +73,8 @@ inline bool extend_argument(BodyStorage& parent, const Name& type, Labels labels
   if (follows_generator && !is_list) {
     const std::size_t at = parent.tape().size();
     parent.commit_argument(
-        at, type.key(),
-        append_argument(parent.open_tape(), parent.row(), type.key(), type.is_listed(),
+        at, Access::key(type),
+        append_argument(parent.open_tape(), parent.row(), Access::key(type), type.is_listed(),
                         ExtendedBlocks{{}, is_list, labels, {items}}, parent.items_offset()));
     return true;
   }
@@ -103,12 +103,12 @@ inline void finish_nested(BodyStorage& parent, std::size_t at, const grammar::Bl
   // No row lists these two.
   if (row != grammar::provider_nested_block && row != grammar::dynamic_block &&
       parent.first_block()) {
-    const bool may_repeat = parent.index().may_be_block(type.key());
+    const bool may_repeat = parent.index().may_be_block(Access::key(type));
     check_siblings(parent.row(), parent.items().before(block),
                    may_repeat ? parent.first_block() : BlockRef(), block);
   }
   parent.note_depth(static_cast<std::uint16_t>(depth + 1));
-  parent.commit_block(at, type.hash());
+  parent.commit_block(at, Access::hash(type));
 }
 
 /// Adds a nested block with the items of `body`.
@@ -120,7 +120,7 @@ inline void nest_body(BodyStorage& parent, const Name& type, Labels labels, cons
       return;
     Tape& tape = parent.open_tape();
     const std::size_t at = tape.size();
-    append_block_head(tape, row, type.key(), labels, where);
+    append_block_head(tape, row, Access::key(type), labels, where);
     if (body.generates_blocks()) parent.mark_generating(at);
     tape.append(body.items());
     parent.note_comments(body.comment_code());
@@ -171,13 +171,13 @@ TFPP_NOINLINE inline void nest_indirectly(BodyStorage& parent, const Name& type,
 inline void nest_arguments(BodyStorage& parent, const Name& type, Labels labels,
                            std::initializer_list<MemberView> arguments,
                            const std::source_location& where) {
-  if (parent.argument(type.key())) [[unlikely]]
+  if (parent.argument(Access::key(type))) [[unlikely]]
     return nest_indirectly(parent, type, labels, arguments, where);
   Tape& tape = parent.open_tape();
   const std::size_t at = tape.size();
   try {
     const grammar::BlockType& row = place_nested(parent.row(), type, labels);
-    append_block_head(tape, row, type.key(), labels, where);
+    append_block_head(tape, row, Access::key(type), labels, where);
     std::uint16_t depth = 0;
     if (takes_any_expression(row) && append_simple_arguments(tape, arguments, depth)) [[likely]]
       return finish_nested(parent, at, row, type, depth);
@@ -232,7 +232,7 @@ inline void nest_block(BodyStorage& parent, const BodyStorage& nested,
     if (!keeps_row && allows_unlisted_blocks(outer) && unlisted_row(outer, type) == row)
       fail_unknown(outer, "block", type);
     if (!keeps_row) check_labels(row, type, labels);
-    if (extend != nullptr && parent.index().may_hold(name.key()) &&
+    if (extend != nullptr && parent.index().may_hold(Access::key(name)) &&
         extend(parent, name, labels, nested, /*is_list=*/false)) [[unlikely]]
       return;
     const std::size_t at = parent.tape().size();
@@ -256,14 +256,14 @@ inline void append_body(BodyStorage& parent, const BodyStorage& body) {
     for (const ItemRef item : tape.items(at)) {
       if (item.as_comment() || (item.as_block() && is_first)) continue;
       const Name name(item.name());
-      const ArgumentRef found = parent.argument(name.key());
+      const ArgumentRef found = parent.argument(Access::key(name));
       if (item.as_block()) {
         if (found) fail_argument_exists(name.view());
         continue;
       }
       if (!is_first && parent.first_block(name.view())) fail_block_exists(name.view());
       if (found && found < item) fail_set_twice(name.view());
-      parent.commit_argument(tape.offset_of(item), name.key(), 0);
+      parent.commit_argument(tape.offset_of(item), Access::key(name), 0);
     }
     if (body.needs_validation()) make_sets_of_instances(parent);
   });

@@ -34,7 +34,7 @@ TFPP_INLINE BodyStore::BodyStore(const grammar::BlockType& row, const Name& type
     : storage_(row) {
   try {
     if (!labels.empty() || !row.labels.empty()) check_labels(row, type.view(), labels);
-    storage().start_block(type.key(), labels, where);
+    storage().start_block(Access::key(type), labels, where);
   } catch (const Error& error) {
     fail_head(type.view(), labels, where, error);
   }
@@ -77,7 +77,7 @@ TFPP_INLINE std::source_location BodyStore::where() const noexcept {
 }
 
 TFPP_INLINE ValueRef BodyStore::find_value(const Name& name) const {
-  const ArgumentRef argument = storage().argument(name.key());
+  const ArgumentRef argument = storage().argument(Access::key(name));
   return argument ? argument.value() : ValueRef();
 }
 
@@ -119,9 +119,9 @@ TFPP_INLINE void BodyStore::set_ordinary(const ValueView& members, std::source_l
   Value object(nullptr);
   try {
     object = Value(members);
-    if (!object.node().is_object())
+    if (!node_of(object).is_object())
       fail({"set_arguments expects an object, but found ", name_of(object.kind())});
-    for (const MemberRef member : object.node().members()) {
+    for (const MemberRef member : node_of(object).members()) {
       if (!member.key.is_text()) fail_name_is_expression();
       if (!is_meta_argument(row(), member.key.text())) continue;
       fail({"\"", member.key.text(), "\" is a meta-argument, which set_arguments does not set",
@@ -134,13 +134,13 @@ TFPP_INLINE void BodyStore::set_ordinary(const ValueView& members, std::source_l
     undo(storage(), tape().size(), {});
   }
   change_or_restore([&] {
-    for (const auto [key, value] : object.node().members())
+    for (const auto [key, value] : node_of(object).members())
       DataForBlocks(object).set_in(storage(), Name(key.text()), value, where);
   });
 }
 
 TFPP_INLINE void BodyStore::erase(const Name& name) {
-  if (const ArgumentRef argument = storage().argument(name.key())) storage().erase(argument);
+  if (const ArgumentRef argument = storage().argument(Access::key(name))) storage().erase(argument);
 }
 
 TFPP_INLINE void BodyStore::erase_items(std::string_view name, bool with_argument) {
@@ -179,7 +179,7 @@ void insert_comment(BodyStorage& body, Content content) {
 TFPP_INLINE void BodyStore::comment(std::string_view text) { insert_comment(storage(), text); }
 
 TFPP_INLINE void BodyStore::comment_value(const LiteralView& value) {
-  insert_comment(storage(), raw(Literal(value)).node());
+  insert_comment(storage(), node_of(raw(Literal(value))));
 }
 
 TFPP_INLINE void BodyStore::add_block(const Name& type, Labels labels, const BodyStore& body,
@@ -196,7 +196,7 @@ TFPP_INLINE void BodyStore::add_block(const Name& type, Labels labels,
 
 TFPP_INLINE void BodyStore::add_blocks(const Name& type, Labels labels, const StoredValue& value,
                                        const std::source_location& where) {
-  change_or_restore([&] { nest_objects(storage(), type, labels, value, value.node(), where); });
+  change_or_restore([&] { nest_objects(storage(), type, labels, value, node_of(value), where); });
 }
 
 TFPP_INLINE void BodyStore::add_blocks(const Name& type, Labels labels,

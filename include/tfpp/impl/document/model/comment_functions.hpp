@@ -93,7 +93,7 @@ inline void take_part(Opaque& holder, ValueRef before, ValueRef value, const Opa
 }
 
 inline void send(ValueSink& sink, const StoredValue& value) {
-  emit_with_comments(sink, value.node(), value.node(), comments_in(comments_of(value)));
+  emit_with_comments(sink, node_of(value), node_of(value), comments_in(comments_of(value)));
 }
 
 inline void send_argument(ValueSink& sink, Items items) {
@@ -112,20 +112,20 @@ inline void send_own(ValueSink& sink, Items items, CommentPlace place, bool is_o
 
 inline void print(text::ShortText& out, const ValueView& view) {
   const Value value(view);
-  CommentPrinter(out, value.node(), comments_in(comments_of(value))).print(value.node(), 0);
+  CommentPrinter(out, node_of(value), comments_in(comments_of(value))).print(node_of(value), 0);
 }
 
 inline void print_argument(text::ShortText& out, const ValueView& view, std::string_view end) {
   const Value value(view);
-  CommentPrinter(out, value.node(), comments_in(comments_of(value)))
-      .print_line({}, value.node(), 2, end);
+  CommentPrinter(out, node_of(value), comments_in(comments_of(value)))
+      .print_line({}, node_of(value), 2, end);
 }
 
 inline void place(BodyStorage& body, std::string_view name, const StoredValue& value,
                   ValueRef part) {
   const ArgumentRef argument = body.argument(text::KeyText::from_text(name));
   ValueComments comments =
-      comments_in(comments_of(value)).moved_to(value.node(), part, argument.value());
+      comments_in(comments_of(value)).moved_to(node_of(value), part, argument.value());
   if (comments.empty()) return;
   const CommentedItem old = with_its_comments(body, argument);
   ValueComments older = comments_of(old);
@@ -140,9 +140,10 @@ inline void place(BodyStorage& body, std::string_view name, const StoredValue& v
 
 inline std::size_t place_on_new(BodyStorage& body, std::size_t at, const StoredValue& value) {
   Tape& tape = body.open_tape();
-  attach_comments(tape, at,
-                  comments_in(comments_of(value))
-                      .moved_to(value.node(), value.node(), tape.cursor<ArgumentRef>(at).value()));
+  attach_comments(
+      tape, at,
+      comments_in(comments_of(value))
+          .moved_to(node_of(value), node_of(value), tape.cursor<ArgumentRef>(at).value()));
   body.note_comments(&comment_code());
   return tape.offset_of(tape.items(at).arguments().front());
 }
@@ -151,7 +152,7 @@ inline void place_on_body(BodyStorage& body, const StoredValue& value, ValueRef 
   for (const auto [key, member] : object.members()) place(body, key.text(), value, member);
   const auto items_for = [&](CommentPlace place, Attachment attachment) {
     Tape items;
-    append_comments(items, value.node(), comments_in(comments_of(value)), object, place,
+    append_comments(items, node_of(value), comments_in(comments_of(value)), object, place,
                     attachment);
     return items;
   };

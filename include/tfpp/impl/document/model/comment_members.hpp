@@ -90,9 +90,9 @@ inline void append_with_comment_members(Tape& out, const CommentedItem& now, Val
   const ArgumentRef argument = now.item.as_argument();
   const Value merged(WithCommentMembers{old, argument.value()});
   const std::size_t at = TapeBuilder(out).argument_like(argument);
-  out.append(merged.node());
+  out.append(node_of(merged));
   attach_comments(out, at,
-                  comments_of(now).moved_to(argument.value(), argument.value(), merged.node()));
+                  comments_of(now).moved_to(argument.value(), argument.value(), node_of(merged)));
 }
 
 }  // namespace tfpp::detail

@@ -130,7 +130,7 @@ TFPP_INLINE void BodyStore::comment_at_end(std::string_view text) {
 TFPP_INLINE void BodyStore::add_block_to_list(const Name& type, const BodyStore& body) {
   if (&body == this) return add_block_to_list(type, BodyStore(body));
   storage().note_comments(&comment_code());
-  if (!storage().argument(type.key()))
+  if (!storage().argument(Access::key(type)))
     return set(type, ExtendedBlocks{
                          {}, true, {}, {body.items(), &comment_code(), BodyObject::Meaning::data}});
   change_or_undo(storage(), type.view(),
@@ -141,7 +141,7 @@ TFPP_INLINE void BodyStore::add_block_to_list(const Name& type,
                                               std::initializer_list<MemberView> members) {
   storage().note_comments(&comment_code());
   // Plain names need no check, so a first object needs no body of its own.
-  bool is_plain = members.size() != 0 && !storage().argument(type.key());
+  bool is_plain = members.size() != 0 && !storage().argument(Access::key(type));
   for (const MemberView& member : members) is_plain = is_plain && member.key.text().is_unlisted();
   if (is_plain) return set(type, Elements{{ValueView(members)}});
   BodyStore body;

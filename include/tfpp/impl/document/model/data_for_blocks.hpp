@@ -86,7 +86,7 @@ class DataForBlocks {
       return assign(body, items);
     }
     Tape old;
-    if (const ArgumentRef argument = body.argument(name.key());
+    if (const ArgumentRef argument = body.argument(Access::key(name));
         argument && hides_comments(body.row(), argument, value) &&
         (!body.block() || needs_schema(body.block(), argument)))
       old.append(argument);
@@ -125,7 +125,7 @@ class DataForBlocks {
   /// Data that was written as nested blocks is loaded as such, and new data must replace it. Blocks
   /// that the program has built are not replaced.
   static bool is_for_loaded_blocks(BodyStorage& body, const Name& type, ValueRef value) {
-    if (!value.is_compound() || !body.index().may_be_block(type.key())) return false;
+    if (!value.is_compound() || !body.index().may_be_block(Access::key(type))) return false;
     const BlockRef first = body.first_block(type.view());
     return first && !first.is_built() && first.label_count() == 0 && may_be_blocks(value, 1);
   }

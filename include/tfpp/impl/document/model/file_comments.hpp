@@ -37,11 +37,11 @@ inline bool is_ruled(CommentRef comment) noexcept {
 
 /// Returns whether `condition` holds for one of the comments between the blocks.
 inline bool has_comment_between(const Document& document, FunctionRef<bool(CommentRef)> condition) {
-  const BlockTree& tree = document.tree();
+  const BlockTree& tree = tree_of(document);
   for (std::uint32_t id = tree.root().first_child; id != BlockTree::none;
        id = tree.group(id).next_sibling) {
     const BlockTree::Group& group = tree.group(id);
-    if (group.is_comment && condition(document.tape().cursor<CommentRef>(group.key))) return true;
+    if (group.is_comment && condition(tape_of(document).cursor<CommentRef>(group.key))) return true;
   }
   return false;
 }
@@ -49,7 +49,7 @@ inline bool has_comment_between(const Document& document, FunctionRef<bool(Comme
 /// Returns the heading of the first blocks, which is stored after the header, or a null cursor.
 inline CommentRef first_heading(const Document& document) {
   CommentRef last;
-  for (const CommentRef comment : document.header().items().comments()) last = comment;
+  for (const CommentRef comment : header_of(document).items().comments()) last = comment;
   if (!last || !is_ruled(last)) return {};
   if (last.attachment() == Attachment::none) return last;
   // The very first comment of a file is its header, unless it starts a series.
@@ -84,7 +84,7 @@ inline bool has_whole_lines(std::string_view text, std::string_view lines) {
 
 /// Returns whether `document` already has `comment` in a header. JSON joins all headers into one.
 inline bool has_header_comment(const Document& document, CommentRef comment) {
-  for (const CommentRef other : document.header().items().comments()) {
+  for (const CommentRef other : header_of(document).items().comments()) {
     if (is_same_file_comment(other, comment)) return true;
     if (!other.value() && !comment.value() && has_whole_lines(other.text(), comment.text()))
       return true;
@@ -96,9 +96,9 @@ inline bool has_header_comment(const Document& document, CommentRef comment) {
 
 /// Adds the comments that precede the first block of `from`, except for a header that `into` has.
 inline void add_leading_comments(Document& into, const Document& from) {
-  if (from.header().items().empty()) return;
+  if (header_of(from).items().empty()) return;
   const CommentRef heading = first_heading(from);
-  const Items header = from.header().items().before(heading);
+  const Items header = header_of(from).items().before(heading);
   // A program may build one header from several calls, so those count as a whole.
   const auto is_built = [](CommentRef one) { return one.origin().kind == CommentOrigin::program; };
   bool has_new_call = false;
@@ -107,12 +107,12 @@ inline void add_leading_comments(Document& into, const Document& from) {
 
   const CommentRef own_heading = first_heading(into);
   Tape top;
-  top.append(into.header().items().before(own_heading));
+  top.append(header_of(into).items().before(own_heading));
   for (const CommentRef comment : header.comments())
     if ((is_built(comment) && has_new_call) || !has_header_comment(into, comment))
       top.append(comment);
   if (own_heading) append_file_comment(top, own_heading, Attachment::none);
-  if (heading && into.tape().empty()) {
+  if (heading && tape_of(into).empty()) {
     append_file_comment(top, heading, Attachment::none);
   } else if (heading) {
     add_comment_between(into, heading, Attachment::none);

@@ -40,9 +40,9 @@ class Stamp;
 /// been worked out from them.
 template <class T>
 concept Holder = requires(T& holder, ModuleEdit edit, HeldFiles& files, Stamp& state) {
-  holder.edit_modules(edit);
-  holder.present(files);
-  holder.stamp(state);
+  Access::edit_modules(holder, edit);
+  Access::present(holder, files);
+  Access::stamp(holder, state);
 };
 
 }  // namespace tfpp::detail

@@ -22,9 +22,9 @@ class LoadRecord {
   };
 
   LoadRecord(const Document& document, Conditions conditions) noexcept
-      : shares_{document.tape().share(), document.header().share()},
-        blocks_(document.tape().items()),
-        header_(document.header().items()),
+      : shares_{tape_of(document).share(), header_of(document).share()},
+        blocks_(tape_of(document).items()),
+        header_(header_of(document).items()),
         entries_(hash_entries(document)),
         kind_(document.kind()),
         conditions_(conditions) {}
@@ -42,15 +42,15 @@ class LoadRecord {
 
  private:
   [[nodiscard]] bool matches(const Document& document) const noexcept {
-    return document.kind() == kind_ && document.header().items().is_copy_of(header_) &&
-           document.tape().items().is_copy_of(blocks_) && hash_entries(document) == entries_;
+    return document.kind() == kind_ && header_of(document).items().is_copy_of(header_) &&
+           tape_of(document).items().is_copy_of(blocks_) && hash_entries(document) == entries_;
   }
 
   /// Only the entries say where in the text each block is.
   static std::uint64_t hash_entries(const Document& document) noexcept {
     constexpr std::uint64_t factor = 0x9E3779B97F4A7C15U;
     std::uint64_t hash = document.size();
-    for (const BlockTree::Entry& entry : document.tree().entries())
+    for (const BlockTree::Entry& entry : tree_of(document).entries())
       hash = (hash * factor + entry.block) * factor + entry.origin;
     return hash;
   }

@@ -30,7 +30,7 @@ inline const grammar::BlockType& nested_row(const grammar::BlockType& parent, co
                                       grammar::find_argument(parent, type.view()) != nullptr);
   if (reserved) fail_unknown(parent, "block", type.view());
   const grammar::BlockType& row = unlisted_row(parent, type.view());
-  check_name(row, type.view(), type.key().is_identifier());
+  check_name(row, type.view(), Access::key(type).is_identifier());
   return row;
 }
 

@@ -142,7 +142,7 @@ class ReadingCheck {
 
   static bool is_bool(ValueRef value) {
     if (!value.is_text()) return value.tag() == Tag::boolean;
-    return grammar::converts_to_bool(value.text());
+    return converts_to_bool(value.text());
   }
 
   static bool is_version_constraint(ValueRef value) {

@@ -367,7 +367,7 @@ TFPP_NOINLINE std::uint16_t append_any_object(
   for (const BasicMember<Expressions>& member : members) {
     if (member.value.is_absent()) continue;
     const std::size_t key = tape.size();
-    keys.add(tape, key, member.key.send(pieces));
+    keys.add(tape, key, Access::send(member.key, pieces));
     const std::uint16_t own = append_value(tape, mode, member.value, outer + 1, comments);
     if (depth < own) depth = own;
   }

@@ -45,9 +45,9 @@ TFPP_INLINE void StoredValue::emit_stored(ValueSink& sink, const void* id) {
 
 TFPP_INLINE void emit_commented(ValueSink& sink, const void* value) {
   const StoredValue& stored = *static_cast<const StoredValue*>(value);
-  const ValueRef node = stored.node();
+  const ValueRef node = node_of(stored);
   if (const CommentCode* const code = code_of(comments_of(stored))) return code->send(sink, stored);
-  StoredValue::emit_stored(sink, node.id());
+  Access::emitter<StoredValue>()(sink, node.id());
 }
 
 TFPP_INLINE void emit_key(ValueSink& sink, const ValueView& key) {
@@ -96,7 +96,7 @@ TFPP_INLINE Object& Object::set(const BasicKey<true>& key,
   if (tape_.empty()) *this = Object();  // it was moved from
   Tape single;
   PieceEncoder pieces(single, EncodeMode::any);
-  key.send(pieces);
+  detail::Access::send(key, pieces);
   const std::size_t key_size = single.size();
   Opaque added;
   const std::uint16_t depth = append_value(single, EncodeMode::any, value, 1, &added);

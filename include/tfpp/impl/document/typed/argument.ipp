@@ -76,7 +76,7 @@ TFPP_INLINE std::optional<Value> PendingArgument::result(ValueRef before) const 
   }
   if (effect_ == Effect::replace || extends) {
     if (!before || !value_) return value_;
-    return marked_if(loses_elements(before, value_->node()), *value_);
+    return marked_if(loses_elements(before, node_of(*value_)), *value_);
   }
   const Tag tag = before ? before.tag() : Tag::null;
   const bool is_unset = tag == Tag::null;
@@ -86,7 +86,7 @@ TFPP_INLINE std::optional<Value> PendingArgument::result(ValueRef before) const 
         "value instead");
   if (effect_ == Effect::append)
     return marked_if(before && before.discards(), AppendedList{before, *value_});
-  return marked_if(before && value_ && loses_elements(before.member(key_), value_->node()),
+  return marked_if(before && value_ && loses_elements(before.member(key_), node_of(*value_)),
                    (is_unset ? Object() : Object(Stored{before})).set(key_, value_));
 }
 

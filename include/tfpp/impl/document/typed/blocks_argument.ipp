@@ -69,8 +69,8 @@ TFPP_INLINE bool PendingBlocks::replaces(ItemRef item) const {
 }
 
 inline bool loses_items(BlockRef before, BlockRef after) {
-  return before.discards() || loses_elements(Value(BodyObject{before.items()}).node(),
-                                             Value(BodyObject{after.items()}).node());
+  return before.discards() || loses_elements(node_of(Value(BodyObject{before.items()})),
+                                             node_of(Value(BodyObject{after.items()})));
 }
 
 TFPP_INLINE void PendingBlocks::replace_in(BodyStore& body) const {

@@ -21,7 +21,7 @@ TFPP_INLINE ItemRef find_provided(const BodyStore& body, std::string_view name) 
 }
 
 TFPP_INLINE ValueRef find_provided(const Object& object, std::string_view name) noexcept {
-  return object.node().member(name);
+  return node_of(object).member(name);
 }
 
 template <class Untyped>

@@ -18,8 +18,8 @@ namespace tfpp::detail {
 template <class Matches>
 std::vector<BlockView> blocks_where(const Document& document, const Matches& matches) {
   std::vector<BlockView> out;
-  const TapeShare owner = document.tape().share();
-  for (const BlockTree::Entry& entry : document.tree().entries()) {
+  const TapeShare owner = tape_of(document).share();
+  for (const BlockTree::Entry& entry : tree_of(document).entries()) {
     const BlockRef block = block_of(document, entry);
     if (matches(block)) out.emplace_back(block, owner);
   }
@@ -37,9 +37,9 @@ TFPP_INLINE std::vector<BlockView> blocks_of(const Document& document,
 
 TFPP_INLINE std::vector<BlockView> all_blocks_of(const Document& document) {
   std::vector<BlockView> out;
-  out.reserve(document.tree().entries().size());
-  const TapeShare owner = document.tape().share();
-  for (const BlockTree::Entry& entry : document.tree().entries())
+  out.reserve(tree_of(document).entries().size());
+  const TapeShare owner = tape_of(document).share();
+  for (const BlockTree::Entry& entry : tree_of(document).entries())
     out.emplace_back(block_of(document, entry), owner);
   return out;
 }
@@ -84,14 +84,6 @@ TFPP_INLINE std::vector<BlockReference> all_references_of(const Document& docume
   return out;
 }
 
-TFPP_INLINE std::vector<BlockReference> references_to_address(const Document& document,
-                                                              std::string_view address) {
-  std::vector<BlockReference> out;
-  for (BlockReference& reference : all_references_of(document))
-    if (reference.to == address) out.push_back(std::move(reference));
-  return out;
-}
-
 TFPP_INLINE BlockView find_by_labels(const Document& document, std::string_view block_type,
                                      std::string_view type, std::string_view name) {
   const BlockFinder finder(document);
@@ -103,7 +95,8 @@ TFPP_INLINE void visit_values(const Document& document,
   const auto visit = [&](const ValuePosition& position) {
     if (!position.is_key) visitor(position);
   };
-  for (const BlockView& block : document.blocks()) walk_block(block.node(), visit, block.owner());
+  for (const BlockView& block : document.blocks())
+    walk_block(node_of(block), visit, Access::owner(block));
 }
 
 TFPP_INLINE void visit_expressions(const Document& document,
@@ -114,7 +107,8 @@ TFPP_INLINE void visit_expressions(const Document& document,
     ExpressionPosition found{position, *expression};
     visitor(found);
   };
-  for (const BlockView& block : document.blocks()) walk_block(block.node(), visit, block.owner());
+  for (const BlockView& block : document.blocks())
+    walk_block(node_of(block), visit, Access::owner(block));
 }
 
 }  // namespace tfpp::detail

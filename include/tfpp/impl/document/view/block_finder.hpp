@@ -19,7 +19,7 @@ namespace tfpp::detail {
 /// unlabeled blocks of one type, or blocks whose order matters.
 class BlockFinder {
  public:
-  explicit BlockFinder(const Document& document) : document_(document), tree_(document.tree()) {}
+  explicit BlockFinder(const Document& document) : document_(document), tree_(tree_of(document)) {}
 
   [[nodiscard]] std::uint32_t find(const BlockAddress& address) const;
 
@@ -37,7 +37,7 @@ class BlockFinder {
   /// Returns a view of the entry's block, or an absent view for `BlockTree::none`.
   [[nodiscard]] BlockView view(std::uint32_t entry) const {
     return entry == BlockTree::none ? BlockView()
-                                    : BlockView(block(entry), document_.tape().share());
+                                    : BlockView(block(entry), tape_of(document_).share());
   }
 
   /// Throws the error for a missing address and suggests a similar address. Takes linear time.
@@ -55,7 +55,7 @@ class BlockFinder {
   static bool has_labels(BlockRef block, std::span<const std::string_view> labels);
 
   [[nodiscard]] std::uint32_t child(std::uint32_t parent, std::string_view name) const {
-    return tree_.find_child(document_.tape(), parent, name);
+    return tree_.find_child(tape_of(document_), parent, name);
   }
 
   const Document& document_;

@@ -103,7 +103,7 @@ inline std::string text_of_property(const CommentLines& property) {
     line.value ? all.add(Stored{line.value}) : all.add(line.with_path());
     has_data = has_data || line.value;
   }
-  return has_data ? ValueReader(all.node(), {{}, {}, grammar::Reading::literal_data}).json()
+  return has_data ? ValueReader(node_of(all), {{}, {}, grammar::Reading::literal_data}).json()
                   : text.substr(1);
 }
 
@@ -189,7 +189,8 @@ TFPP_INLINE void BlockView::add_generators(detail::BodyStore& body, detail::Valu
         if (name == comment_property) return block.comment_value(Stored{member});
         if (name != grammar::dynamic_content_block.name) return block.set(name, Stored{member});
         for (const ValueRef content : member.elements_or_self())
-          block.add_block(key.as_key(), {}, as_body(content, name).store(), no_location);
+          block.add_block(key.as_key(), {}, detail::Access::store(as_body(content, name)),
+                          no_location);
       });
       body.add_block(block);
     }

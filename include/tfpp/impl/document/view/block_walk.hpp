@@ -32,7 +32,7 @@ class BlockWalk {
  public:
   BlockWalk(const BlockView& block, Visitor& visitor) : block_(block), visitor_(visitor) {}
 
-  void walk() { walk_items(block_.node()); }
+  void walk() { walk_items(node_of(block_)); }
 
  private:
   void walk_items(BlockRef block) {
@@ -45,7 +45,7 @@ class BlockWalk {
         path_.append_block(block.row(), nested, numbers);
         const bool iterates = sees_iterator(block, nested);
         if (iterates) names_.push_back(iterator_of(block));
-        nested_.emplace_back(nested, block_.owner());
+        nested_.emplace_back(nested, Access::owner(block_));
         walk_items(nested);
         nested_.pop_back();
         if (iterates) names_.pop_back();
@@ -63,7 +63,7 @@ class BlockWalk {
     may_generate_blocks_.reset();
     const bool iterates = is_expression && sees_iterator(block, argument);
     if (iterates) names_.push_back(iterator_of(block));
-    walk_value(argument.value(), place_of(block, argument, block_.owner()));
+    walk_value(argument.value(), place_of(block, argument, Access::owner(block_)));
     if (iterates) names_.pop_back();
   }
 

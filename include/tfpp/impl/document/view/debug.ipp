@@ -26,7 +26,7 @@ inline std::string text_of_object(std::string_view type, const void* object) {
   }
   if (type != "BlockView") return "<not a class that tfpp prints>";
   const auto& block = *static_cast<const BlockView*>(object);
-  return block ? body_text(block.store()) : "<absent>";
+  return block ? body_text(Access::store(block)) : "<absent>";
 }
 
 TFPP_HIDDEN inline std::string& last_debug_text() noexcept {

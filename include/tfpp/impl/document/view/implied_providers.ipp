@@ -28,12 +28,12 @@ class ImpliedProviders {
  private:
   void add(std::string_view name, bool is_for_function = false) {
     // Only the functions of the built-in provider need an entry.
-    const bool is_built_in = name == grammar::built_in_provider;
+    const bool is_built_in = name == detail::built_in_provider;
     if (is_built_in && !is_for_function) return;
     if (!text::is_provider_local_name(name) || !known_.emplace(name).second) return;
     requirements_.set(std::string(name),
-                      {{"source", is_built_in ? joined({grammar::built_in_host, "/",
-                                                        grammar::built_in_namespace, "/", name})
+                      {{"source", is_built_in ? joined({detail::built_in_host, "/",
+                                                        detail::built_in_namespace, "/", name})
                                               : joined({"hashicorp/", name})}});
   }
 
@@ -41,10 +41,10 @@ class ImpliedProviders {
     add_type(block);
     for (const BlockView& data : block.blocks(grammar::scoped_data_block.name))
       if (data.row() == grammar::scoped_data_block) add_type(data);
-    walk_block(block.node(), [&](const ValuePosition& position) {
+    walk_block(node_of(block), [&](const ValuePosition& position) {
       const TextRole role = role_at(position);
       if (role == TextRole::data) return;
-      const std::string_view text = position.value.node().text();
+      const std::string_view text = node_of(position.value).text();
       if (role == TextRole::provider) {
         // The keys of `providers` are names in the child module.
         if (!position.is_key) add(provider_name(text).name);
@@ -64,7 +64,7 @@ class ImpliedProviders {
                           row == grammar::scoped_data_block;
     if (!has_type || block.get("provider")) return;
     const std::string_view type = block.label(0);
-    add(grammar::implied_local_name(type));
+    add(detail::implied_local_name(type));
   }
 
   /// Adds the providers of calls such as `provider::aws::arn_parse(...)`.

@@ -58,7 +58,7 @@ TFPP_INLINE std::string place_text(const Document& document, BlockRef block, Nod
   if (!block) return {};
   if (const std::source_location built = innermost_location(block, node); is_known(built))
     return to_text(built);
-  for (const BlockTree::Entry& entry : document.tree().entries()) {
+  for (const BlockTree::Entry& entry : tree_of(document).entries()) {
     if (block_of(document, entry) != block) continue;
     const LoadedSpan span = LoadedSpans().find(document, entry, node);
     if (span.text.empty()) break;

@@ -20,7 +20,7 @@ template <class Found>
 void find_references(const ValuePosition& position, const Found& found) {
   const TextRole role = role_at(position);
   if (role == TextRole::data) return;
-  const std::string_view text = position.value.node().text();
+  const std::string_view text = node_of(position.value).text();
   if (role == TextRole::provider) {
     const ProviderName provider = provider_name(text);
     found(BlockAddress::of_provider(provider.name, provider.alias).text());
@@ -31,7 +31,7 @@ void find_references(const ValuePosition& position, const Found& found) {
 }
 
 TFPP_INLINE void append_references(std::vector<BlockReference>& out, const BlockView& block) {
-  walk_block(block.node(), [&](const ValuePosition& position) {
+  walk_block(node_of(block), [&](const ValuePosition& position) {
     find_references(position, [&](const std::string& to) {
       out.push_back({block.address(), std::string(position.path), to, block.where()});
     });

@@ -57,8 +57,8 @@ TFPP_INLINE bool ValueReader::as_bool() const {
   if (node.is_text() && (place_.reading == grammar::Reading::literal_bool ||
                          place_.reading == grammar::Reading::lifecycle_bool)) {
     const std::string_view text = node.text();
-    if (grammar::converts_to_true(text)) return true;
-    if (grammar::converts_to_false(text)) return false;
+    if (detail::converts_to_true(text)) return true;
+    if (detail::converts_to_false(text)) return false;
   }
   fail_kind("a bool");
 }
@@ -91,7 +91,7 @@ TFPP_INLINE Expr ValueReader::as_expr() const {
   }
   detail::text::ShortText out;
   NativePrinter(out, Precedence::conditional, RepeatedKeys::keep).print(ValueView(Stored{node_}));
-  return Expr::from_native(std::move(out), Precedence::primary);
+  return detail::from_native(std::move(out), Precedence::primary);
 }
 
 TFPP_INLINE std::string ValueReader::value_or(const char* otherwise) const {

@@ -11,15 +11,15 @@
 namespace tfpp::detail {
 
 TFPP_INLINE TextRole role_at(const ValuePosition& position) noexcept {
-  const ValueRef value = position.value.node();
+  const ValueRef value = node_of(position.value);
   if (!value.is_text() && !value.is_expression()) return TextRole::data;
-  return role_of(value, position.value.place().reading, position.is_key);
+  return role_of(value, place_of(position.value).reading, position.is_key);
 }
 
 TFPP_INLINE std::optional<Expr> expression_at(const ValuePosition& position) {
   const TextRole role = role_at(position);
   if (role == TextRole::data || role == TextRole::provider) return std::nullopt;
-  const ValueRef value = position.value.node();
+  const ValueRef value = node_of(position.value);
   if (value.is_expression()) return Expr(expression_of(value));
   const bool is_template_text = role == TextRole::template_text;
   const ParsedSyntax parsed =

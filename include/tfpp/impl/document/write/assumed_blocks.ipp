@@ -12,7 +12,7 @@ namespace tfpp::detail {
 
 /// Returns whether Terraform itself defines `argument` of `block` as a nested block.
 inline bool is_built_in_block(BlockRef block, ArgumentRef argument) noexcept {
-  return grammar::has_built_in_block(block.label(0), argument.name()) &&
+  return has_built_in_block(block.label(0), argument.name()) &&
          (block.row().content == grammar::Content::open || is_built_in_resource(block));
 }
 

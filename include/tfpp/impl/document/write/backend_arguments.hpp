@@ -14,7 +14,7 @@ namespace tfpp::detail {
 /// loaded block keeps its form, so that `check` reports the mistake in the file.
 inline bool is_argument_of_backend(BlockRef backend, BlockRef nested) noexcept {
   if (!nested || nested.origin() == Origin::loaded || nested.label_count() != 0 ||
-      !grammar::is_backend_argument(backend.label(0), nested.type()))
+      !is_backend_argument(backend.label(0), nested.type()))
     return false;
   const Items items = backend.items();
   return items.find(nested.type()) == nested && !items.after(nested).find(nested.type());
@@ -36,7 +36,7 @@ inline BlockRef with_backend_arguments(BlockRef block, Tape& out) {
     }
     const Value object(BodyObject{nested.items(), &comment_code(), BodyObject::Meaning::data});
     const std::size_t start = builder.argument(nested.type(), block.row().rest);
-    out.append(object.node());
+    out.append(node_of(object));
     attach_comments(out, start, comments_in(comments_of(object)));
   }
   return builder.close_block(at);

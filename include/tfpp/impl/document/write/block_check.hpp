@@ -111,7 +111,7 @@ void for_each_checked_block(const Document& document, const Visit& visit) {
     // NOLINTNEXTLINE(readability-suspicious-call-argument): each moves up by one level
     for (const BlockRef nested : at.items().blocks()) self(self, nested, at, parent);
   };
-  for (const BlockTree::Entry& entry : document.tree().entries())
+  for (const BlockTree::Entry& entry : tree_of(document).entries())
     walk(walk, block_of(document, entry), {}, {});
 }
 

@@ -132,10 +132,10 @@ class BlockStream {
       settings_.add(block);
       return;
     }
-    schemas_.with(Document(settings_).add(block), [this](const Document& conformed) {
-      const std::size_t at = conformed.tree().entries()[settings_.size()].block;
+    Access::with(schemas_, Document(settings_).add(block), [this](const Document& conformed) {
+      const std::size_t at = tree_of(conformed).entries()[settings_.size()].block;
       current_.truncate(0);
-      current_.append(conformed.tape().items(at));
+      current_.append(tape_of(conformed).items(at));
     });
   }
 

@@ -82,7 +82,7 @@ constexpr char first_visible(std::string_view lines) noexcept {
 /// @param tree the parsed `source`
 inline std::string standalone_expression(std::string_view source, const SyntaxTree& tree) {
   source = without_outer_space(source);
-  if (!has_layout(source) || (source.starts_with('"') && tree.root().has(enclosed)))
+  if (!has_layout(source) || (source.starts_with('"') && Access::has(tree.root(), enclosed)))
     return std::string(to_expr(tree, false).view().text);
   return is_self_contained(source) ? std::string(source) : joined({"(\n", source, "\n)"});
 }

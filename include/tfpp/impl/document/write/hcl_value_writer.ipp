@@ -437,7 +437,7 @@ TFPP_INLINE void HclValueWriter::write_template(ValueRef value, Room room) {
 
 TFPP_INLINE bool HclValueWriter::is_interpolation(std::string_view text) const noexcept {
   // Adjacent literals are merged into the first, which may have been enclosed.
-  return text.starts_with("${") && tree_.root().has(enclosed) &&
+  return text.starts_with("${") && Access::has(tree_.root(), enclosed) &&
          tree_.root().kind() != SyntaxKind::text;
 }
 

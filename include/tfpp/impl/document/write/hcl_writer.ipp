@@ -19,22 +19,22 @@
 namespace tfpp::detail {
 
 TFPP_INLINE void HclWriter::write_document(const Document& document, Output& out) {
-  const Tape& tape = document.tape();
-  bool has_text = write_items(document.header().items());
+  const Tape& tape = tape_of(document);
+  bool has_text = write_items(header_of(document).items());
   if (has_text) {
     hcl_.put('\n');
     // Every item starts with a line break, which the first must not have.
     out.append(hcl_.take().substr(1));
   }
   PlainArray<ItemRef> items;
-  document.tree().for_each(
+  tree_of(document).for_each(
       [&](std::size_t comment) { items.push_back(tape.cursor<ItemRef>(comment)); },
       [&](std::uint32_t entry) {
-        items.push_back(tape.cursor<ItemRef>(document.tree().entry(entry).block));
+        items.push_back(tape.cursor<ItemRef>(tree_of(document).entry(entry).block));
       });
   Tape sorted;
   if (options_.order == Order::sorted) {
-    sorted = sorted_blocks(tape, document.tree(), JsonWriter::sorted_text);
+    sorted = sorted_blocks(tape, tree_of(document), JsonWriter::sorted_text);
     items.clear();
     for (const ItemRef item : sorted.items()) items.push_back(item);
   }

@@ -16,7 +16,7 @@ struct NativeSpelling {
   static auto with(const Document& document, const SchemasOption& option, const Use& use) {
     const Source& source = DocumentAccess::source(document);
     if (option.get() != nullptr && source.syntax != Syntax::native)
-      return option.with(document, use);
+      return Access::with(option, document, use);
     const bool has_schemas = option.get() != nullptr || source.correct_edits != nullptr;
     if (!has_schemas || LoadRecord::if_unchanged(document) != nullptr) return use(document);
     if (option.get() != nullptr) return use(option.correct_(document, *option.get()));

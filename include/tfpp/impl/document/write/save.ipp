@@ -70,7 +70,7 @@ TFPP_INLINE bool save_document(const Document& document, const std::string& path
   }
   out.flush();
   const bool has_changed = file.commit();
-  options.source_map.save(document, path);
+  Access::save(options.source_map, document, path);
   return has_changed;
 }
 

@@ -21,10 +21,10 @@ inline void check_unmarked(BlockRef block) {
 }
 
 inline void check_unmarked(const Document& document) {
-  if (document.tape().items().may_hold_rare_text(any_mark))
-    for (const BlockTree::Entry& entry : document.tree().entries())
+  if (tape_of(document).items().may_hold_rare_text(any_mark))
+    for (const BlockTree::Entry& entry : tree_of(document).entries())
       check_unmarked(block_of(document, entry));
-  for (const ItemRef item : document.header().items())
+  for (const ItemRef item : header_of(document).items())
     if (item.may_hold_text(scope_mark) || (open_loops == 0 && item.may_hold_text(loop_mark)))
       fail(
           {"a file's own values cannot use Scope::inner, Scope::outer or a loop variable outside "

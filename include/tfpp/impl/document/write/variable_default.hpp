@@ -42,8 +42,8 @@ inline std::string_view expected_instead(std::string_view type, ValueRef value) 
   const grammar::TypeKind kind =
       grammar::type_kind(element.empty() ? type : type.substr(0, type.find('(')));
   if (element.empty() != grammar::is_primitive(kind)) return {};
-  const bool fits = value.is_text() ? grammar::text_converts(value.text(), kind)
-                                    : grammar::kind_converts(literal_kind(value.tag()), kind);
+  const bool fits = value.is_text() ? text_converts(value.text(), kind)
+                                    : kind_converts(literal_kind(value.tag()), kind);
   if (!fits) return literals_of(kind);
   if (!grammar::is_collection(kind)) return {};
   std::string_view expected;

@@ -36,24 +36,24 @@ TFPP_INLINE void write_json(Output& out, const Document& document, const WriteOp
     return write_json(out, document, for_terraform);
   }
   check_unmarked(document);
-  options.schemas.with(document, [&](const Document& written) {
+  Access::with(options.schemas, document, [&](const Document& written) {
     if (write_as_loaded(out, written, options, Syntax::json)) return;
     JsonWriter writer(out, options);
     if (DocumentAccess::source(document).syntax == Syntax::native)
       writer.values().keep_native_spelling();
-    writer.write_document(written.header(), written.tape(), written.tree());
+    writer.write_document(header_of(written), tape_of(written), tree_of(written));
   });
 }
 
 TFPP_INLINE void write_json_chunks(ChunkWriter write, const Document& document,
                                    const WriteOptions& options) {
   // The shares make any change other than an append move the tape.
-  const TapeShare shares[] = {document.tape().share(), document.header().share()};
-  const Items before[] = {document.tape().items(), document.header().items()};
+  const TapeShare shares[] = {tape_of(document).share(), header_of(document).share()};
+  const Items before[] = {tape_of(document).items(), header_of(document).items()};
   const auto checked_write = [&](const char* data, std::size_t size) {
     write(data, size);
-    if (document.tape().items().end() != before[0].end() ||
-        document.header().items().end() != before[1].end())
+    if (tape_of(document).items().end() != before[0].end() ||
+        header_of(document).items().end() != before[1].end())
       throw Error("the document was changed while it was being written; write a copy instead");
   };
   ChunkOutput out(checked_write);
@@ -65,7 +65,8 @@ TFPP_INLINE void write_json_chunks(ChunkWriter write, const Document& document,
 
 TFPP_INLINE std::string to_json(const Document& document, const WriteOptions& options) {
   // Pretty output is about as large as the tape. Excess capacity is cheap, as it is never touched.
-  detail::StringOutput out(document.tape().size() + document.tape().size() / 4 + 256);
+  detail::StringOutput out(detail::tape_of(document).size() + detail::tape_of(document).size() / 4 +
+                           256);
   detail::write_json(out, document, options);
   return out.take();
 }

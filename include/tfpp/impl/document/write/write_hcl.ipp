@@ -22,7 +22,7 @@ TFPP_INLINE void write_hcl(Output& out, const Document& document, const WriteOpt
 TFPP_INLINE std::string text_in_syntax(const Document& document, const WriteOptions& options,
                                        Syntax syntax) {
   // Growing would copy the text, whereas excess capacity is never touched.
-  StringOutput out(2 * document.tape().size() + 256);
+  StringOutput out(2 * tape_of(document).size() + 256);
   (syntax == Syntax::json ? write_json : write_hcl)(out, document, options);
   return out.take();
 }

@@ -28,7 +28,7 @@ class Assumptions {
       if (syntax == Syntax::native) {
         Tape copy;
         return find_undecided(
-            DataBlocks(syntax).apply(block.node(), attributes_of(block.node()), copy), {}, {});
+            DataBlocks(syntax).apply(node_of(block), attributes_of(node_of(block)), copy), {}, {});
       }
       if (DocumentAccess::source(document_).syntax == Syntax::native && !schemas_.of(block) &&
           !has_attribute_table(block.label(0)))
@@ -62,7 +62,7 @@ class Assumptions {
   }
 
   void find_nested(const BlockView& block) {
-    for (const BlockRef nested : block.items().blocks()) {
+    for (const BlockRef nested : Access::items(block).blocks()) {
       if (nested.row() != grammar::provider_nested_block) continue;
       add(std::string(nested.type()), NamedPlaces::route_into({}, nested), "a block",
           "Native syntax also accepts blocks for some arguments, for which JSON needs a list of "

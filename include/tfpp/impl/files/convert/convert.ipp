@@ -20,7 +20,7 @@ TFPP_INLINE Diagnostics assumptions(const Document& document, Syntax syntax,
                                     const Schemas* schemas) {
   const detail::Source& source = detail::DocumentAccess::source(document);
   if (source.is_loaded && source.syntax == syntax) return {};
-  return SchemasOption(schemas).with(document, [&](const Document& written) {
+  return detail::Access::with(SchemasOption(schemas), document, [&](const Document& written) {
     return detail::Assumptions(written, schemas).find(syntax);
   });
 }

@@ -285,7 +285,7 @@ class ExpressionTranslator {
     Pieces parts{code};
     for (std::size_t i = 0; step != SyntaxNode::Iterator(); ++step, ++i) {
       const SyntaxNode own = *step;
-      if (own.has(dotted)) return std::nullopt;
+      if (Access::has(own, dotted)) return std::nullopt;
       if (own.kind() == SyntaxKind::index) {
         parts.back() += bracketed("[", {child(tree, *own.begin(), depth).code}, "]");
       } else if (i < getters.size() && !getters[i].empty()) {

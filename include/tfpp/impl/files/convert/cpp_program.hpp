@@ -148,13 +148,13 @@ class Program {
     const std::string name = char{object_start} + std::to_string(found->second) + char{object_end};
     const SchemaItem schema = unit.typed == nullptr ? SchemaItem() : unit.typed->schema;
     if (is_at_hand(unit, file))
-      return CodeObject{name, true, unit.fits_class ? schema : SchemaItem(), unit.block.node()};
+      return CodeObject{name, true, unit.fits_class ? schema : SchemaItem(), node_of(unit.block)};
     if (row == grammar::variable_block || row == grammar::module_block)
       return CodeObject{
           called(row == grammar::module_block ? "module" : "var", {literal(unit.block.label(0))})};
     if (row == grammar::provider_block || row == grammar::action_block) return std::nullopt;
     unit.is_by_address = unit.is_by_address || unit.file == &file;
-    return CodeObject{name, unit.typed != nullptr, schema, unit.block.node()};
+    return CodeObject{name, unit.typed != nullptr, schema, node_of(unit.block)};
   }
 
   /// Calls `f` with each piece of `code`, and the number of the object that follows it, if any.
@@ -176,10 +176,10 @@ class Program {
     const auto add_item = [&](const CommentedItem& at) {
       file.statements.push_back({untyped.item({}, at)});
     };
-    for (const CommentedItem& item : commented_items(document.header().items())) add_item(item);
-    document.tree().for_each(
+    for (const CommentedItem& item : commented_items(header_of(document).items())) add_item(item);
+    tree_of(document).for_each(
         [&](std::size_t comment) {
-          add_item({{}, document.tape().cursor<CommentRef>(comment)});
+          add_item({{}, tape_of(document).cursor<CommentRef>(comment)});
         },
         [&](std::uint32_t entry) {
           Unit& unit = units_[file.first_unit + entry];
@@ -189,9 +189,9 @@ class Program {
             code =
                 TypedClasses::block(unit.block, name_of(*unit.typed), unit.typed->schema, untyped);
           unit.fits_class = code.has_value();
-          if (code && TypedClasses::final_value_comment(unit.block.node()))
+          if (code && TypedClasses::final_value_comment(node_of(unit.block)))
             unit.is_by_address = true;
-          file.statements.push_back({code ? std::move(*code) : untyped.block(unit.block.node()),
+          file.statements.push_back({code ? std::move(*code) : untyped.block(node_of(unit.block)),
                                      file.first_unit + entry});
           unit.is_translated = true;
         });

@@ -40,7 +40,7 @@ class TypedClasses {
       return nullptr;
     const ProviderSchema& provider = *schemas.provider(schemas.local_name(view));
     // Such a class would add a `provider` argument.
-    if (grammar::implied_local_name(view.label(0)) != provider.name()) return nullptr;
+    if (implied_local_name(view.label(0)) != provider.name()) return nullptr;
     auto& classes = classes_[{std::string(provider.source()), *kind}];
     if (classes.empty()) {
       const std::string package = provider_package(provider);
@@ -66,7 +66,7 @@ class TypedClasses {
   /// Returns an expression that builds a block with the class `name`, unless it does not fit.
   static std::optional<std::string> block(const BlockView& view, const std::string& name,
                                           SchemaItem schema, const BlockTranslator& untyped) {
-    const std::optional<Calls> calls = calls_of(view.node(), schema, untyped, 0);
+    const std::optional<Calls> calls = calls_of(node_of(view), schema, untyped, 0);
     if (!calls) return std::nullopt;
     Pieces arguments{literal(view.label(1))};
     if (!calls->required.empty()) arguments.push_back(bracketed("{", calls->required, "}"));

@@ -20,7 +20,7 @@ class NamedPlaces {
  public:
   explicit NamedPlaces(const Document& document) : loaded_(as_loaded(document)), places_(loaded_) {
     for_each_provider_block(
-        loaded_, [&](const BlockView& block) { blocks_.emplace(block.address(), block.node()); });
+        loaded_, [&](const BlockView& block) { blocks_.emplace(block.address(), node_of(block)); });
   }
   NamedPlaces(const NamedPlaces&) = delete;
   NamedPlaces& operator=(const NamedPlaces&) = delete;

@@ -16,7 +16,7 @@ class AttributeLists {
   static void mark(Document& document, const ModuleSchemas* schemas) {
     AttributeLists lists(DocumentAccess::tape(document), schemas);
     AttributeLookup positions;
-    for (const BlockTree::Entry& entry : document.tree().entries()) {
+    for (const BlockTree::Entry& entry : tree_of(document).entries()) {
       const BlockRef block = block_of(document, entry);
       const AttributeBlocks& at = positions(block);
       if (!at.empty() || schemas != nullptr || block.row() == grammar::check_block)

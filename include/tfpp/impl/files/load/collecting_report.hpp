@@ -35,11 +35,11 @@ class CollectingReport {
     if (text::is_short_dotted_name(text) || traversal_shape(text).is_traversal) return true;
     const ParsedSyntax parsed = parse_expression(text);
     if (!parsed.ok() || parsed.tree().root().kind() != SyntaxKind::reference) return false;
-    if (parsed.tree().root().has(enclosed)) return false;
+    if (Access::has(parsed.tree().root(), enclosed)) return false;
     for (const SyntaxNode& step : parsed.tree().root()) {
       if (step.kind() == SyntaxKind::attribute) continue;
       if (step.kind() != SyntaxKind::index || text[step.begin_offset()] != '[' ||
-          (*step.begin()).has(enclosed))
+          Access::has((*step.begin()), enclosed))
         return false;
       const SyntaxKind key = (*step.begin()).kind();
       if (key != SyntaxKind::number && key != SyntaxKind::text) return false;
@@ -88,7 +88,7 @@ class CollectingReport {
   bool check_type_constraint(ValueRef value) {
     const std::string_view text = value.text();
     // Skip the parser for the most common types.
-    if (grammar::is_complete_type(grammar::type_keyword(text))) return true;
+    if (is_complete_type(type_keyword(text))) return true;
     if (!parse_expression(text).ok()) return false;
     const ParsedType parsed = parse_type(text);
     for (const SyntaxProblem& problem : parsed.problems())

@@ -149,7 +149,7 @@ class DataParser {
     const std::optional<Value> name =
         compute(joined({"\" ${~", span.in(file_.contents()), "\n}\""}));
     if (name) {
-      out_.append_key(name->node().text(), span.begin);
+      out_.append_key(node_of(*name).text(), span.begin);
     } else {
       file_.report_syntax(span.begin,
                           "a key must be a name or a constant; put it in double quotes");
@@ -174,8 +174,8 @@ class DataParser {
           "put a string in double quotes, and write a literal ${ as $${");
     }
     file_.place_next(span.begin);
-    file_.tape().append(value->node());
-    out_.note_depth(value->node().depth());
+    file_.tape().append(node_of(*value));
+    out_.note_depth(node_of(*value).depth());
   }
 
   std::optional<Value> compute(std::string_view source) {

@@ -144,7 +144,7 @@ class DataText final : public DataFile {
     if (scalar.kind() != ValueKind::boolean ||
         (wanted != ScalarKind::string && wanted != ScalarKind::enumerator))
       return std::nullopt;
-    const std::string_view word = scalar.node().yaml_spelling();
+    const std::string_view word = node_of(scalar).yaml_spelling();
     return word.empty() ? scalar.json() : std::string(word);
   }
 

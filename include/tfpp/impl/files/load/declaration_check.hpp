@@ -27,7 +27,7 @@ class DeclarationCheck {
   TFPP_COLD void report(const Collision& collision, const OpenBody& body) {
     // In an override file, the last duplicate wins.
     if (state_.context().is_override) return;
-    const BlockTree& tree = state_.document().tree();
+    const BlockTree& tree = tree_of(state_.document());
     LoadProblem& finding = reporter_.add(collision_finding(state_.tape().cursor<BlockRef>(body.at),
                                                            collision, state_.document().kind()),
                                          token_of_item(collision, body));

@@ -37,7 +37,7 @@ class FindingLocator {
     Diagnostic diagnostic = to_diagnostic(finding);
     if (finding.block != LoadProblem::no_offset)
       diagnostic.address =
-          BlockAddress::of(document_.tape().cursor<BlockRef>(finding.block)).text();
+          BlockAddress::of(tape_of(document_).cursor<BlockRef>(finding.block)).text();
     if (finding.earlier != no_token) diagnostic.related = range(finding.earlier);
     if (is_native() && finding.token != no_token) {
       const bool is_whole = finding.begin == LoadProblem::no_offset;

@@ -113,7 +113,7 @@ inline std::optional<Value> compute_constant(std::string_view source, Evaluation
                          reject(node, "Variables not allowed", "contain references");
                      });
   if (!problems.empty()) return std::nullopt;
-  EvaluationScope nothing;
+  EvaluationHooks nothing;
   Evaluated result = evaluate_without_calls(parsed.tree(), source, nothing, budget);
   problems = std::move(result.problems);
   if (!problems.empty() || !result.value.is_wholly_known() || !has_only_short_numbers(result.value))

@@ -122,7 +122,7 @@ class HclLoader {
     std::vector<LoadProblem> out = std::move(reporter_.findings());
     if (errors.empty()) return out;
     std::size_t damaged = 0;
-    for (const BlockTree::Entry& entry : state_.document().tree().entries())
+    for (const BlockTree::Entry& entry : tree_of(state_.document()).entries())
       if (entry.origin <= errors.front().offset) damaged = entry.origin;
     std::erase_if(out, [damaged](const LoadProblem& finding) { return finding.token >= damaged; });
     for (const SyntaxProblem& error : errors)
@@ -333,7 +333,7 @@ class HclLoader {
           literal.node.kind() == SyntaxKind::tuple ? raw(List{literal}) : raw(literal);
       NodeEncoder nodes(state_.tape());
       const std::size_t at = nodes.open_comment(attachment, CommentOrigin::native);
-      state_.tape().append(value.node());
+      state_.tape().append(node_of(value));
       nodes.close_comment(at);
       return true;
     } catch (const Error&) {

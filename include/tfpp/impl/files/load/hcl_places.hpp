@@ -28,9 +28,9 @@ struct HclPlaces {
 
   /// Returns the place of a node. The parts of a computed constant share its place. Logarithmic.
   [[nodiscard]] HclPlace of(const Document& document, NodeRef node) const {
-    const bool is_in_header = document.header().holds(node);
+    const bool is_in_header = header_of(document).holds(node);
     const std::vector<HclPlace>& places = is_in_header ? header : blocks;
-    const std::size_t at = (is_in_header ? document.header() : document.tape()).offset_of(node);
+    const std::size_t at = (is_in_header ? header_of(document) : tape_of(document)).offset_of(node);
     const auto after = std::upper_bound(
         places.begin(), places.end(), at,
         [](std::size_t sought, const HclPlace& place) { return sought < place.at; });

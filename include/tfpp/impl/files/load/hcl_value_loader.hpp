@@ -96,7 +96,7 @@ class HclValueLoader {
     const bool is_expression = reading == Reading::expression;
     if (!is_expression) state_.note_value_token(extent.outer.begin);
     const bool is_bare = !is_expression && is_unquoted(*state_.bodies().top().row, reading);
-    if (!is_key && !(is_bare && node.has(enclosed))) {
+    if (!is_key && !(is_bare && Access::has(node, enclosed))) {
       if (node.kind() == SyntaxKind::tuple) return append_list(node, element_reading(reading));
       if (node.kind() == SyntaxKind::object && (is_bare || !repeats_key(node)))
         return append_object(node, reading);
@@ -208,7 +208,8 @@ class HclValueLoader {
   void append_expression(const SyntaxNode& node) {
     const HclArgument::Extent& extent = argument_->extent(node);
     if (node.kind() == SyntaxKind::template_text) return append_template(node, extent.inner);
-    const bool keeps_parentheses = node.has(enclosed) && text_[extent.outer.begin] == '(' &&
+    const bool keeps_parentheses = Access::has(node, enclosed) &&
+                                   text_[extent.outer.begin] == '(' &&
                                    has_line_break(extent.outer.in(text_));
     const TextSpan span = keeps_parentheses ? extent.outer : extent.inner;
     const std::string_view source = span.in(text_);
@@ -242,7 +243,7 @@ class HclValueLoader {
     std::vector<EvaluationProblem> problems;
     if (const auto value = compute_constant(
             joined({start, span.in(text_), is_key ? "\n}\"" : "\n"}), budget_, problems)) {
-      state_.tape().append(value->node());
+      state_.tape().append(node_of(*value));
       return true;
     }
     // The reading check reports a provider requirement that is not a string.
@@ -278,7 +279,7 @@ class HclValueLoader {
     pass(span);
     std::string_view source = span.in(text_);
     text::ShortText printed;
-    if (node.kind() == SyntaxKind::reference && !node.has(enclosed) &&
+    if (node.kind() == SyntaxKind::reference && !Access::has(node, enclosed) &&
         dotted_name_end(source, 0) != source.size()) {
       // JSON does not allow the index of `a.b.0`.
       SyntaxPrinter(printed, argument_->tree).print(node);

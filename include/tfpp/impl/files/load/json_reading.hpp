@@ -19,7 +19,7 @@ class JsonReading {
  public:
   static void apply(Document& document) {
     Tape header;
-    header.append(document.header().items());
+    header.append(header_of(document).items());
     JsonComments::attach(header, 0);
     DocumentAccess::header(document).replace_items(header.items());
     DocumentEditor(document).rebuild([](BlockRef block, std::uint32_t /*entry*/, Tape& out) {

@@ -41,8 +41,8 @@ class LayeredData final : public DataFile {
   [[nodiscard]] ValueRef root() const override { return tape_.cursor<ValueRef>(); }
   [[nodiscard]] std::optional<Value> reread(const ValueReader& scalar,
                                             ScalarKind wanted) const override {
-    const Part part = parts_of(scalar.node()).back();
-    return part.layer->reread({part.value, scalar.place()}, wanted);
+    const Part part = parts_of(node_of(scalar)).back();
+    return part.layer->reread({part.value, place_of(scalar)}, wanted);
   }
   [[nodiscard]] bool is_full() const override {
     return std::ranges::any_of(layers_, &DataText::is_full);

@@ -116,7 +116,7 @@ TFPP_INLINE Loaded load_json(std::string text, const LoadOptions& options,
                              const SchemasOption& schemas) {
   Loaded first = load_without_schemas(std::move(text), options, load_json_source);
   if (schemas.get() == nullptr) return first;
-  if (schemas.attach_to(*first)) first = with_blocks_of_schemas(std::move(first), options);
+  if (Access::attach_to(schemas, *first)) first = with_blocks_of_schemas(std::move(first), options);
   return without_sensitive_excerpts(std::move(first));
 }
 

@@ -31,6 +31,8 @@ TFPP_INLINE LoadedValue::LoadedValue(const PathText* first, const PathText* end)
   }
 }
 
-TFPP_INLINE LoadedValue load_value(const PathText& path) { return {&path, &path + 1}; }
+TFPP_INLINE LoadedValue load_value(const PathText& path) {
+  return detail::Access::make<LoadedValue>(&path, &path + 1);
+}
 
 }  // namespace tfpp

@@ -29,12 +29,12 @@ class ModuleAssembler {
     DocumentAccess::inherit_loss(module_, file);
     comments_.add(module_, file);
     OriginCopier origins(module_, file);
-    file.tree().for_each(
+    tree_of(file).for_each(
         [&](std::size_t at) {
-          add_comment_between(module_, file.tape().cursor<CommentRef>(at), Attachment::none);
+          add_comment_between(module_, tape_of(file).cursor<CommentRef>(at), Attachment::none);
         },
         [&](std::uint32_t entry) {
-          add_block(file, file.tree().entry(entry));
+          add_block(file, tree_of(file).entry(entry));
           origins.copy(entry, module_.size() - 1);
         });
   }
@@ -100,7 +100,7 @@ class ModuleAssembler {
 
   static std::unordered_map<std::string, TokenIndex> origins_by_address(const Document& file) {
     std::unordered_map<std::string, TokenIndex> out;
-    for (const BlockTree::Entry& entry : file.tree().entries())
+    for (const BlockTree::Entry& entry : tree_of(file).entries())
       out.try_emplace(BlockView(block_of(file, entry)).address(), entry.origin);
     return out;
   }

@@ -18,11 +18,11 @@ class ModuleComments {
   /// Call this before adding the blocks of `file` to `module`.
   void add(Document& module, const Document& file) {
     const CommentRef heading = first_heading(file);
-    const Items comments = file.header().items();
+    const Items comments = header_of(file).items();
     for (const CommentRef comment : comments.comments()) {
       if (comment != heading && is_repeat(comment)) continue;
       const bool belongs_at_top = !is_native_text(comment) || is_license_notice(comment);
-      if (module.tape().empty()) {
+      if (tape_of(module).empty()) {
         top_.push_back(comment);
         if (belongs_at_top) notices_end_ = top_.size();
       } else if (belongs_at_top) {

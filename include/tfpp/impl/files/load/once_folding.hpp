@@ -61,8 +61,8 @@ class OnceFolding {
     const grammar::BlockType* row = nullptr;
     std::string_view type;
     bool is_nested = false;
-    for (const BlockTree::Entry& entry : document.tree().entries()) {
-      const auto block = document.tape().cursor<BlockRef>(entry.block);
+    for (const BlockTree::Entry& entry : tree_of(document).entries()) {
+      const auto block = tape_of(document).cursor<BlockRef>(entry.block);
       const std::string_view label = block.label(0);
       if (row != &block.row() || !text::same_name(type, label)) {
         row = &block.row();

@@ -24,9 +24,10 @@ TFPP_INLINE BuiltLines::BuiltLines(const Document& built, const Document& loaded
   std::unordered_map<std::string, std::vector<BlockRef>> blocks;
   std::vector<BlockView> all = built.blocks();
   std::reverse(all.begin(), all.end());
-  for (const BlockView& block : all) blocks[describe_block(block.node())].push_back(block.node());
+  for (const BlockView& block : all)
+    blocks[describe_block(node_of(block))].push_back(node_of(block));
   for (const BlockView& block : loaded.blocks()) {
-    std::vector<BlockRef>& alike = blocks[describe_block(block.node())];
+    std::vector<BlockRef>& alike = blocks[describe_block(node_of(block))];
     built_.push_back(alike.empty() || !has_line(alike.back()) ? BlockRef() : alike.back());
     if (!alike.empty()) alike.pop_back();
     BlockRef& own = built_.back();
@@ -53,7 +54,7 @@ TFPP_INLINE void BuiltLines::add_to(Diagnostic& diagnostic) const {
 TFPP_INLINE std::optional<SourceRange> BuiltLines::at(std::uint32_t entry,
                                                       std::size_t offset) const {
   std::source_location line;
-  Id value = places_.layout().at_token(loaded_.tree().entry(entry).origin);
+  Id value = places_.layout().at_token(tree_of(loaded_).entry(entry).origin);
   BlockRef loaded = block_of(loaded_, entry);
   for (ItemRef item = built_[entry]; item;) {
     if (const std::source_location own = where_built(item); is_known(own)) line = own;

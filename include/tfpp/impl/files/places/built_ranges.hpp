@@ -33,7 +33,7 @@ class BuiltRanges {
       if (const auto& native = lines_.places().native()) {
         add_native(*native, lines_.built(entry), top_);
       } else {
-        add_block(lines_.built(entry), layout_.at_token(loaded.tree().entry(entry).origin));
+        add_block(lines_.built(entry), layout_.at_token(tree_of(loaded).entry(entry).origin));
       }
     }
   }

@@ -17,8 +17,8 @@
 namespace tfpp::detail {
 
 TFPP_INLINE std::uint32_t entry_around(const Document& document, NodeRef node) {
-  const PlainArray<BlockTree::Entry>& entries = document.tree().entries();
-  if (!document.tape().holds(node)) return BlockTree::none;
+  const PlainArray<BlockTree::Entry>& entries = tree_of(document).entries();
+  if (!tape_of(document).holds(node)) return BlockTree::none;
   std::uint32_t from = 0;
   auto to = static_cast<std::uint32_t>(entries.size());
   while (to - from > 1) {
@@ -29,7 +29,7 @@ TFPP_INLINE std::uint32_t entry_around(const Document& document, NodeRef node) {
 }
 
 TFPP_INLINE bool is_in_header(const Document& document, NodeRef node) noexcept {
-  return document.header().holds(node);
+  return header_of(document).holds(node);
 }
 
 TFPP_INLINE DocumentPlaces::DocumentPlaces(const Document& document)
@@ -47,7 +47,7 @@ TFPP_INLINE std::optional<TextSpan> DocumentPlaces::find(const DocumentPart& par
   if (is_in_header(document_, part.node)) return find_in_header(part);
   const std::uint32_t number = entry_around(document_, part.node);
   if (number == BlockTree::none) return std::nullopt;
-  const BlockTree::Entry& entry = document_.tree().entry(number);
+  const BlockTree::Entry& entry = tree_of(document_).entry(number);
   const BlockRef block = block_of(document_, entry);
   if (entry.origin == BlockTree::none) return std::nullopt;
   const Id body = layout_.at_token(entry.origin);
@@ -56,7 +56,7 @@ TFPP_INLINE std::optional<TextSpan> DocumentPlaces::find(const DocumentPart& par
 }
 
 TFPP_INLINE std::uint32_t DocumentPlaces::entry_at(std::size_t offset) const {
-  const PlainArray<BlockTree::Entry>& entries = document_.tree().entries();
+  const PlainArray<BlockTree::Entry>& entries = tree_of(document_).entries();
   if (native_) {
     const auto* after = std::partition_point(
         entries.begin(), entries.end(),
@@ -111,7 +111,7 @@ TFPP_INLINE std::optional<TextSpan> DocumentPlaces::find_in_header(const Documen
   const Id root = layout_.at_token(0);
   if (root == JsonLayout::none || !layout_.is_object(root)) return std::nullopt;
   ArgumentRef around;
-  for (const ArgumentRef argument : document_.header().items().arguments())
+  for (const ArgumentRef argument : header_of(document_).items().arguments())
     if (argument.contains(part.node)) around = argument;
   if (!around) return std::nullopt;
   for (Id child = layout_.first(root); child != JsonLayout::none; child = layout_.next(child)) {

@@ -93,7 +93,7 @@ class PathFinder {
 /// Returns the path of the value at `offset` in the top-level block `entry`, in either syntax.
 inline std::string path_at(const Document& document, const DocumentPlaces& places,
                            std::uint32_t entry, std::size_t offset) {
-  const BlockTree::Entry& found = document.tree().entry(entry);
+  const BlockTree::Entry& found = tree_of(document).entry(entry);
   const BlockRef block = block_of(document, found);
   if (!places.native())
     return PathFinder(places.layout(), block, places.layout().at_token(found.origin), offset)
@@ -103,9 +103,9 @@ inline std::string path_at(const Document& document, const DocumentPlaces& place
   const ArgumentRef argument = around.empty() ? ArgumentRef() : around.back().as_argument();
   std::string path;
   walk_block(block, [&](const ValuePosition& position) {
-    const TextSpan span = items.place(position.value.node()).whole;
+    const TextSpan span = items.place(node_of(position.value)).whole;
     if ((span.begin <= offset && offset < span.end) ||
-        (argument && position.value.node() == argument.value()))
+        (argument && node_of(position.value) == argument.value()))
       path = position.path;
   });
   return path;

@@ -33,7 +33,7 @@ inline bool quotes_secret(const Diagnostic& diagnostic, const Document& document
   for (std::size_t at = 0; at < diagnostic.snippet.size() && !secret.nodes.empty(); at += step) {
     const std::uint32_t entry = places.entry_at(diagnostic.snippet_offset + at);
     if (entry != BlockTree::none &&
-        secret.are_in(block_of(document, document.tree().entries()[entry])))
+        secret.are_in(block_of(document, tree_of(document).entries()[entry])))
       return true;
   }
   return false;

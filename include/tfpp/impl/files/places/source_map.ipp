@@ -100,8 +100,8 @@ inline void add_source_lines(const JsonValue& map,
 
 }  // namespace detail
 
-TFPP_INLINE Diagnostics with_source_lines(const Diagnostics& diagnostics,
-                                          const PathText& directory) {
+TFPP_INLINE Diagnostics detail::with_source_lines(const Diagnostics& diagnostics,
+                                                  const PathText& directory) {
   std::vector<Diagnostic> list(diagnostics.begin(), diagnostics.end());
   std::map<std::string, std::multimap<std::size_t, Diagnostic*>> by_file;
   for (Diagnostic& diagnostic : list)

@@ -32,8 +32,8 @@ class DocumentRewriter {
     if (!before_.is_whole) fail_broken("it is nested too deeply");
     const JsonLayout layout(source_.text, std::move(scan.tokens));
     BodyItems items;
-    for (const ItemRef item : before_.document.header().items()) items.push_back(item);
-    for (const ItemRef item : before_.document.tape().items()) items.push_back(item);
+    for (const ItemRef item : header_of(before_.document).items()) items.push_back(item);
+    for (const ItemRef item : tape_of(before_.document).items()) items.push_back(item);
     const BodyPlaces places(layout, 0, items);
     std::vector<ChangedItem> after = items_after(document);
     if (is_loaded) match_by_origin(places, after);
@@ -67,20 +67,20 @@ class DocumentRewriter {
   void write_compact(const Document& document, Output& out) const {
     JsonWriter(out, options_with(Layout::compact))
 
-        .write_document(document.header(), document.tape(), document.tree());
+        .write_document(header_of(document), tape_of(document), tree_of(document));
   }
   void write_from_scratch(const Document& document, Output& out) const {
     JsonWriter(out, options_with(Layout::pretty))
-        .write_document(document.header(), document.tape(), document.tree());
+        .write_document(header_of(document), tape_of(document), tree_of(document));
   }
 
   /// Returns the document's top-level items, with each comment before the block group it precedes.
   std::vector<ChangedItem> items_after(const Document& document) {
     std::vector<ChangedItem> after;
-    for (const ItemRef item : document.header().items()) after.push_back({item});
+    for (const ItemRef item : header_of(document).items()) after.push_back({item});
     header_size_ = after.size();
-    const BlockTree& tree = document.tree();
-    const Tape& tape = document.tape();
+    const BlockTree& tree = tree_of(document);
+    const Tape& tape = tape_of(document);
     std::uint32_t comment = next_comment(tree, tree.root().first_child);
     const auto take_comments = [&](std::uint32_t group) {
       for (; comment != BlockTree::none && comment < group;
@@ -105,7 +105,7 @@ class DocumentRewriter {
 
   /// Matches loaded blocks by the token at which they started in the text.
   void match_by_origin(const BodyPlaces& places, std::vector<ChangedItem>& after) {
-    const PlainArray<BlockTree::Entry>& entries = before_.document.tree().entries();
+    const PlainArray<BlockTree::Entry>& entries = tree_of(before_.document).entries();
     // Map each tree entry to its index among the items, which also include comments.
     PlainArray<std::uint32_t> numbers;
     for (std::uint32_t i = 0; i < places.places().size(); ++i) {
@@ -145,8 +145,9 @@ class DocumentRewriter {
   /// representation. Returns false if the reloaded blocks do not correspond to the originals.
   bool reload_changes(const Document& document, std::vector<ChangedItem>& after) {
     Document changed;
-    const Items header = document.header().items();
-    const bool has_header = !all_same(header, before_.document.header().items(), spells_same_item);
+    const Items header = header_of(document).items();
+    const bool has_header =
+        !all_same(header, header_of(before_.document).items(), spells_same_item);
     if (has_header) DocumentAccess::header(changed).append_items(header);
     PlainArray<std::uint32_t> numbers;
     Tape& tape = DocumentAccess::tape(changed);
@@ -164,13 +165,13 @@ class DocumentRewriter {
     like.text.clear();
     after_ = reload(like, document.kind(), text.take());
     PlainArray<std::uint32_t> order;
-    const BlockTree& tree = changed.tree();
+    const BlockTree& tree = tree_of(changed);
     take_entries(tree, 0, order);
-    const PlainArray<BlockTree::Entry>& entries = after_.document.tree().entries();
+    const PlainArray<BlockTree::Entry>& entries = tree_of(after_.document).entries();
     if (!after_.is_whole || entries.size() != order.size()) return false;
     for (std::size_t i = 0; i < order.size(); ++i) {
       ChangedItem& item = after[numbers[order[i]]];
-      const auto block = after_.document.tape().cursor<BlockRef>(entries[i].block);
+      const auto block = tape_of(after_.document).cursor<BlockRef>(entries[i].block);
       if (!same_labels(item.item.as_block(), block)) return false;
       item.item = block;
     }
@@ -192,7 +193,7 @@ class DocumentRewriter {
 
   void replace_header(std::vector<ChangedItem>& after) const {
     std::vector<ChangedItem> items;
-    for (const ItemRef item : after_.document.header().items()) items.push_back({item});
+    for (const ItemRef item : header_of(after_.document).items()) items.push_back({item});
     items.insert(items.end(), after.begin() + static_cast<std::ptrdiff_t>(header_size_),
                  after.end());
     after.swap(items);

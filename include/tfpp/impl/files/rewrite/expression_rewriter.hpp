@@ -103,7 +103,7 @@ class ExpressionRewriter {
     if (edit(old, now, depth)) return;
     TextSpan span = ExpressionText::span_of(old);
     // The node of `"${a}"` is only `a`.
-    if (old.has(enclosed) && old_.source().substr(0, span.begin).ends_with("\"${") &&
+    if (Access::has(old, enclosed) && old_.source().substr(0, span.begin).ends_with("\"${") &&
         old_.source().substr(span.end).starts_with("}\"") && now.kind() != SyntaxKind::reference)
       span = {span.begin - 3, span.end + 2};
     std::string text = speller_.replacement(span, now);

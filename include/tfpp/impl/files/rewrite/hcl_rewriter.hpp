@@ -54,8 +54,8 @@ class HclRewriter {
   void write(const Document& document, bool is_loaded, Output& out) {
     is_loaded_ = is_loaded;
     if (is_loaded) {
-      for (const BlockTree::Entry& entry : document.tree().entries())
-        entries_[document.tape().cursor(entry.block)] = entry;
+      for (const BlockTree::Entry& entry : tree_of(document).entries())
+        entries_[tape_of(document).cursor(entry.block)] = entry;
       blank_lines_.emplace(document);
     }
     const std::size_t start = editor_.line_begin(0);
@@ -97,9 +97,10 @@ class HclRewriter {
     return found == commented_.end() ? CommentedItem{{}, item} : found->second;
   }
   ItemList items_of_file(const Document& file) {
-    ItemList items = list_of(file.header().items());
-    const auto add = [&](std::size_t at) { items.push_back(file.tape().cursor<ItemRef>(at)); };
-    file.tree().for_each(add, [&](std::uint32_t entry) { add(file.tree().entry(entry).block); });
+    ItemList items = list_of(header_of(file).items());
+    const auto add = [&](std::size_t at) { items.push_back(tape_of(file).cursor<ItemRef>(at)); };
+    tree_of(file).for_each(add,
+                           [&](std::uint32_t entry) { add(tree_of(file).entry(entry).block); });
     return items;
   }
 
@@ -412,7 +413,7 @@ class HclRewriter {
     const auto whole = [this](ItemRef item) { return place(item).whole; };
     if (!file_spacing_) {
       file_spacing_.emplace();
-      for (const BlockRef block : before_.document.tape().items().blocks())
+      for (const BlockRef block : tape_of(before_.document).items().blocks())
         file_spacing_->count(editor_.text(), block.items(), whole);
     }
     BlockSpacing spacing;

@@ -33,9 +33,9 @@ inline void rewrite_source(const Source& source, const Document& document,
 /// Writes a document that was not loaded itself, but has blocks from loaded files.
 inline void write_with_original_blank_lines(Output& out, const Document& document,
                                             const WriteOptions& options) {
-  StringOutput plain(document.tape().size());
+  StringOutput plain(tape_of(document).size());
   HclWriter(options).write_document(document, plain);
-  const PlainArray<BlockTree::Entry>& entries = document.tree().entries();
+  const PlainArray<BlockTree::Entry>& entries = tree_of(document).entries();
   out.append(OriginalBlankLines(document).restore(plain.take(), {entries.data(), entries.size()}));
 }
 

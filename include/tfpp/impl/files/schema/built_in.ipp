@@ -19,7 +19,7 @@ class BuiltInSchema {
  public:
   /// @param has_store whether `terraform_data` has the `store` block
   Schemas build(bool has_store) && {
-    const std::string source = ProviderSource::implied(grammar::built_in_provider).short_text();
+    const std::string source = ProviderSource::implied(detail::built_in_provider).short_text();
     SchemaWord provider =
         body(source,
              {
@@ -90,7 +90,7 @@ TFPP_HIDDEN inline const Schemas& built_in_schemas(bool has_store) {
 
 }  // namespace detail
 
-TFPP_INLINE const ProviderSchema& built_in_schema(const Target& target) {
+TFPP_INLINE const ProviderSchema& detail::built_in_schema(const Target& target) {
   return detail::built_in_schemas(grammar::available(grammar::data_store_since, target))
       .providers()
       .front();

@@ -339,9 +339,9 @@ class Conformer {
     Tape stripped;
     for (const BlockRef block : blocks.items().blocks()) move_comments_out(block, item, stripped);
     const Value body(BodyObject{stripped.items(), &comment_code(), BodyObject::Meaning::data});
-    read_comments(body.node(), comments_in(comments_of(body)));
+    read_comments(node_of(body), comments_in(comments_of(body)));
     first.item = {};
-    first.value = body.node().member(first.name);
+    first.value = node_of(body).member(first.name);
     is_from_blocks_ = true;
     append_argument(row, item, first);
     is_from_blocks_ = false;

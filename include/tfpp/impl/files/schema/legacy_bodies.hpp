@@ -13,7 +13,7 @@ namespace tfpp::detail {
 class LegacyBodies {
  public:
   bool contains(SchemaItem body) {
-    const void* key = body.type().record().identity();
+    const void* key = Access::record(body.type()).identity();
     if (const auto known = known_.find(key); known != known_.end()) return known->second;
     const SchemaRange<SchemaItem> items = body.items();
     return known_[key] = std::all_of(items.begin(), items.end(), [this](SchemaItem item) {

@@ -15,7 +15,7 @@
 namespace tfpp::detail {
 
 TFPP_INLINE std::string_view text_in(const ValueReader& value) noexcept {
-  const ValueRef node = value.node();
+  const ValueRef node = node_of(value);
   return node && (node.is_text() || node.is_expression()) ? node.text() : std::string_view();
 }
 
@@ -23,7 +23,7 @@ TFPP_INLINE ModuleSchemas::ModuleSchemas(const Document& module, const Schemas* 
                                          const std::optional<Target>& target, Versions versions)
     : built_in_(target ? built_in_schema(*target) : built_in_schema(latest)) {
   if (schemas != nullptr) add_implied_names(schemas_.emplace(*schemas));
-  providers_[std::string(grammar::built_in_provider)] = &built_in_;
+  providers_[std::string(built_in_provider)] = &built_in_;
   for_each_requirement(module, [&](std::string_view name, const ValueReader& entry) {
     if (entry["source"]) providers_[std::string(name)] = provider_at(text_in(entry["source"]));
   });
@@ -39,7 +39,7 @@ TFPP_INLINE void ModuleSchemas::add_blocks(const Document& file) {
   for_each_provider_block(file, [&](const BlockView& block) {
     if (block.row() == grammar::provider_block) return;
     const std::string_view name = provider_name(text_in(block.get("provider"))).name;
-    if (!name.empty() && name != grammar::implied_local_name(block.label(0)))
+    if (!name.empty() && name != implied_local_name(block.label(0)))
       chosen_[key(block.row(), block.label(0), block.label(1))] = name;
   });
 }
@@ -145,8 +145,7 @@ TFPP_INLINE std::string_view ModuleSchemas::local_name(const grammar::BlockType&
                                                        std::string_view name) const {
   if (row == grammar::provider_block) return type;
   const auto found = chosen_.empty() ? chosen_.end() : chosen_.find(key(row, type, name));
-  return found == chosen_.end() ? grammar::implied_local_name(type)
-                                : std::string_view(found->second);
+  return found == chosen_.end() ? implied_local_name(type) : std::string_view(found->second);
 }
 
 TFPP_INLINE const ModuleSchemas* schemas_of(const Source& source) noexcept {

@@ -43,7 +43,7 @@ inline std::string pack(const Schemas& schemas) {
     ImageBuilder::Notes notes{};
     notes[SchemaRecord::summary] = builder.text(provider.version());
     const SchemaWord name = builder.text(provider.source());
-    providers.push_back(builder.item(name, builder.copy(provider.record()), 0, notes));
+    providers.push_back(builder.item(name, builder.copy(Access::record(provider)), 0, notes));
   }
   PackedHeader header;
   PackedHeader::own_magic.copy(header.magic, sizeof header.magic);

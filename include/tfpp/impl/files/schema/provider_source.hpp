@@ -31,7 +31,7 @@ struct ProviderSource {
   /// Returns the address as people write it, without the hostname of a default registry.
   [[nodiscard]] std::string short_text() const;
   [[nodiscard]] bool is_built_in() const noexcept {
-    return host == grammar::built_in_host && name_space == grammar::built_in_namespace;
+    return host == built_in_host && name_space == built_in_namespace;
   }
 
   /// Returns the provider that a local name implies when it has no `source`.

@@ -56,9 +56,8 @@ TFPP_INLINE std::string ProviderSource::short_text() const {
 
 TFPP_INLINE ProviderSource ProviderSource::implied(std::string_view local_name) {
   // An empty host means the product's default registry.
-  if (local_name == grammar::built_in_provider) {
-    return {std::string(grammar::built_in_host), std::string(grammar::built_in_namespace),
-            std::string(local_name)};
+  if (local_name == built_in_provider) {
+    return {std::string(built_in_host), std::string(built_in_namespace), std::string(local_name)};
   }
   return {"", "hashicorp", in_lowercase(local_name)};
 }

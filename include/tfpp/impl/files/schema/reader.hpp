@@ -366,8 +366,7 @@ class SchemaReader {
     for (const SchemaKind kind : schema_kinds) {
       const auto types = SchemaType(image_.record(sections))[row_of(kind).property].items();
       if (types.empty() || kind == SchemaKind::function) continue;
-      const ProviderSource source =
-          ProviderSource::implied(grammar::implied_local_name(types[0].name()));
+      const ProviderSource source = ProviderSource::implied(implied_local_name(types[0].name()));
       providers_.emplace_back(image_.text(source.short_text()), sections);
       return;
     }

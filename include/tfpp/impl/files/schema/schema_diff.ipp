@@ -14,10 +14,6 @@
 
 namespace tfpp {
 
-TFPP_INLINE bool SchemaDifference::has_breaking_changes() const noexcept {
-  return std::any_of(begin(), end(), [](const SchemaChange& change) { return change.is_breaking; });
-}
-
 TFPP_INLINE std::string SchemaDifference::text() const {
   std::string out;
   for (const SchemaChange& change : changes_) (out += change.text()) += '\n';

@@ -25,7 +25,7 @@ class SchemaUsage {
   SchemaUsage(const Document& module, const Schemas& schemas)
       : schemas_(module, &schemas, {}, ModuleSchemas::Versions::ignored) {
     for_each_provider_block(module, [this](const BlockView& block) { add_block(block); });
-    module.for_each_value([this](const ValuePosition& position) { add_value(position); });
+    visit_values(module, [this](const ValuePosition& position) { add_value(position); });
   }
 
   /// Returns the sorted addresses of the blocks that a change affects.
@@ -76,7 +76,7 @@ class SchemaUsage {
   }
 
   void add_value(const ValuePosition& position) {
-    const ValuePlace& place = position.value.place();
+    const ValuePlace& place = place_of(position.value);
     const bool is_relative = place.reading == grammar::Reading::all_or_relative_traversals;
     const bool is_read = is_live(place.reading) || place.role() == grammar::Role::replace_triggers;
     const TextRole role = role_at(position);

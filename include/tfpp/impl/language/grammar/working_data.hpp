@@ -12,9 +12,9 @@ inline constexpr std::string_view default_data_directory = ".terraform";
 
 /// What Terraform creates in its working directory. A file with a similar name, such as
 /// `.terraform-version`, is an input like any other.
-inline constexpr std::string_view working_data[] = {
-    default_data_directory, grammar::dependency_lock_file, ".terraform.tfstate.lock.info",
-    grammar::default_state_file};
+inline constexpr std::string_view working_data[] = {default_data_directory, dependency_lock_file,
+                                                    ".terraform.tfstate.lock.info",
+                                                    default_state_file};
 
 constexpr bool is_working_data(std::string_view name) noexcept {
   for (const std::string_view each : working_data)
@@ -24,7 +24,7 @@ constexpr bool is_working_data(std::string_view name) noexcept {
 
 /// Returns whether it is working data other than the state, which a configuration may read.
 constexpr bool is_from_init(std::string_view name) noexcept {
-  return name != grammar::default_state_file && is_working_data(name);
+  return name != default_state_file && is_working_data(name);
 }
 
 }  // namespace tfpp::detail

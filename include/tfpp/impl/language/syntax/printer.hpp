@@ -37,9 +37,9 @@ constexpr Precedence operand_precedence(const SyntaxNode& node,
                                         Precedence open = Precedence::primary) noexcept {
   Precedence result = precedence_of(node);
   for (const SyntaxNode step : node) {
-    if (step.kind() != SyntaxKind::splat || step.has(dotted)) continue;
-    if (node.has(enclosed)) return closed_splat;
-    result = step.has(was_dotted) ? legacy_splat : open;
+    if (step.kind() != SyntaxKind::splat || Access::has(step, dotted)) continue;
+    if (Access::has(node, enclosed)) return closed_splat;
+    result = Access::has(step, was_dotted) ? legacy_splat : open;
   }
   return result;
 }
@@ -201,7 +201,7 @@ class SyntaxPrinter {
     bool after_dotted_index = false;
     for (; step != SyntaxNode::Iterator(&tree_, no_node); ++step) {
       const SyntaxNode at = *step;
-      const bool is_dotted = at.has(dotted);
+      const bool is_dotted = Access::has(at, dotted);
       if (at.kind() == SyntaxKind::attribute) {
         word(".");
         word(at.text());

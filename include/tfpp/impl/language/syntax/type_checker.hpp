@@ -17,15 +17,14 @@ namespace tfpp::detail {
 /// Returns whether the node is a bare keyword, such as `string`.
 inline bool is_type_word(const SyntaxNode& at) noexcept {
   const SyntaxKind kind = at.kind();
-  return !at.has(enclosed) && ((kind == SyntaxKind::reference && at.empty()) ||
-                               kind == SyntaxKind::boolean || kind == SyntaxKind::null);
+  return !Access::has(at, enclosed) && ((kind == SyntaxKind::reference && at.empty()) ||
+                                        kind == SyntaxKind::boolean || kind == SyntaxKind::null);
 }
 /// Returns whether `root` is a bare `list` or `map`. These mean `list(any)` and `map(any)`, but
 /// only at the top level of a type.
 inline bool is_legacy_type(const SyntaxNode& root) noexcept {
-  const grammar::TypeKeyword word = grammar::type_keyword(root.text());
-  return is_type_word(root) &&
-         (word == grammar::TypeKeyword::list || word == grammar::TypeKeyword::map);
+  const TypeKeyword word = type_keyword(root.text());
+  return is_type_word(root) && (word == TypeKeyword::list || word == TypeKeyword::map);
 }
 
 /// Checks that an expression is a valid type constraint, and reports errors with Terraform's
@@ -54,7 +53,7 @@ class TypeCheck {
   void fail(const SyntaxNode& at, std::string_view detail) { note(at, invalid_type, detail); }
 
   static bool is_call(const SyntaxNode& at) noexcept {
-    return at.kind() == SyntaxKind::call && !at.has(enclosed);
+    return at.kind() == SyntaxKind::call && !Access::has(at, enclosed);
   }
 
   struct Name {
@@ -71,13 +70,13 @@ class TypeCheck {
   }
 
   void keyword(const SyntaxNode& at) {
-    const grammar::TypeKeyword word = grammar::type_keyword(at.text());
-    if (grammar::is_complete_type(word)) return;
-    if (grammar::is_collection(word)) {
+    const TypeKeyword word = type_keyword(at.text());
+    if (is_complete_type(word)) return;
+    if (is_collection(word)) {
       fail(at, "a list, set or map needs an element type, as in list(string)");
-    } else if (word == grammar::TypeKeyword::object) {
+    } else if (word == TypeKeyword::object) {
       fail(at, "an object needs attribute types, as in object({ name = string })");
-    } else if (word == grammar::TypeKeyword::tuple) {
+    } else if (word == TypeKeyword::tuple) {
       fail(at, "a tuple needs element types, as in tuple([string, number])");
     } else {
       fail(at,
@@ -87,42 +86,40 @@ class TypeCheck {
   }
 
   void constructor(const SyntaxNode& at) {
-    const grammar::TypeKeyword word = grammar::type_keyword(at.text());
-    if (grammar::is_complete_type(word)) return fail(at, "this type takes no arguments");
-    if (word == grammar::TypeKeyword::optional)
+    const TypeKeyword word = type_keyword(at.text());
+    if (is_complete_type(word)) return fail(at, "this type takes no arguments");
+    if (word == TypeKeyword::optional)
       return fail(at, "optional is allowed only for the attributes of an object type");
-    if (!grammar::is_collection(word) && word != grammar::TypeKeyword::object &&
-        word != grammar::TypeKeyword::tuple) {
+    if (!is_collection(word) && word != TypeKeyword::object && word != TypeKeyword::tuple) {
       return fail(at, "unknown type constructor; expected list, set, map, tuple or object");
     }
     if (at.empty()) return fail(at, missing_argument(word));
     SyntaxNode::Iterator argument = at.begin();
     const SyntaxNode inner = *argument;
     if (++argument != at.end()) return fail(*argument, missing_argument(word));
-    if (grammar::is_collection(word)) {
+    if (is_collection(word)) {
       type(inner);
-    } else if (word == grammar::TypeKeyword::tuple) {
+    } else if (word == TypeKeyword::tuple) {
       tuple(inner);
     } else {
       object(inner);
     }
   }
-  static std::string_view missing_argument(grammar::TypeKeyword word) noexcept {
-    if (word == grammar::TypeKeyword::object)
-      return "object takes one argument: its attributes in braces";
-    if (word == grammar::TypeKeyword::tuple)
+  static std::string_view missing_argument(TypeKeyword word) noexcept {
+    if (word == TypeKeyword::object) return "object takes one argument: its attributes in braces";
+    if (word == TypeKeyword::tuple)
       return "tuple takes one argument: its element types in brackets";
     return "list, set and map take one argument: the element type";
   }
 
   void tuple(const SyntaxNode& elements) {
-    if (elements.kind() != SyntaxKind::tuple || elements.has(enclosed))
+    if (elements.kind() != SyntaxKind::tuple || Access::has(elements, enclosed))
       return fail(elements, "expected the element types in brackets, as in tuple([string])");
     for (const SyntaxNode element : elements) type(element);
   }
 
   void object(const SyntaxNode& attributes) {
-    if (attributes.kind() != SyntaxKind::object || attributes.has(enclosed)) {
+    if (attributes.kind() != SyntaxKind::object || Access::has(attributes, enclosed)) {
       return fail(attributes, "expected the attributes in braces, as in object({ name = string })");
     }
     PlainArray<Name> names;
@@ -143,12 +140,12 @@ class TypeCheck {
     }
   }
   [[nodiscard]] bool is_bare_name(const SyntaxNode& name) const noexcept {
-    return name.kind() == SyntaxKind::text && !name.has(enclosed) &&
+    return name.kind() == SyntaxKind::text && !Access::has(name, enclosed) &&
            source_.substr(name.begin_offset(), name.text().size()) == name.text();
   }
 
   void attribute(const SyntaxNode& value) {
-    if (!is_optional_call(value) || value.has(enclosed)) return type(value);
+    if (!is_optional_call(value) || Access::has(value, enclosed)) return type(value);
     if (value.empty()) {
       return fail(value,
                   "optional takes one or two arguments: the attribute's type and its default");

@@ -13,8 +13,7 @@ namespace tfpp::detail {
 
 /// Returns whether `node` is `optional(...)`.
 inline bool is_optional_call(const SyntaxNode& node) noexcept {
-  return node.kind() == SyntaxKind::call &&
-         grammar::type_keyword(node.text()) == grammar::TypeKeyword::optional;
+  return node.kind() == SyntaxKind::call && type_keyword(node.text()) == TypeKeyword::optional;
 }
 
 /// Decides whether the default of an optional attribute converts to the attribute's type. For an
@@ -27,8 +26,8 @@ class DefaultFit {
   /// Returns whether `value` converts to `type`, which must be a valid type constraint.
   [[nodiscard]] bool fits(const SyntaxNode& type, const SyntaxNode& value) const {
     const Kind wanted = grammar::type_kind(type.text());
-    if (value.kind() == SyntaxKind::text) return grammar::text_converts(value.text(), wanted);
-    if (!grammar::kind_converts(result_kind(value), wanted)) return false;
+    if (value.kind() == SyntaxKind::text) return text_converts(value.text(), wanted);
+    if (!kind_converts(result_kind(value), wanted)) return false;
     const bool has_parts = value.kind() == SyntaxKind::tuple || value.kind() == SyntaxKind::object;
     if (wanted == Kind::any || !has_parts) return true;
     const SyntaxNode inner = *type.begin();
@@ -77,7 +76,7 @@ class DefaultFit {
     if (grammar::type_kind(element_type.text()) != Kind::any) return true;
     // The elements of `list(any)` need a common type.
     for (const Member& element : elements.list) {
-      if (!grammar::kind_converts(result_kind(at(element.value)), common)) return false;
+      if (!kind_converts(result_kind(at(element.value)), common)) return false;
     }
     return true;
   }

@@ -200,9 +200,9 @@ class CanonicalForm {
   static void append_read_text(std::string& out, std::string_view text, Reading reading) {
     switch (reading) {
       case Reading::literal_bool:
-        if (grammar::converts_to_true(text)) {
+        if (converts_to_true(text)) {
           out += "bt";
-        } else if (grammar::converts_to_false(text)) {
+        } else if (converts_to_false(text)) {
           out += "bf";
         } else {
           append_text(out, text);

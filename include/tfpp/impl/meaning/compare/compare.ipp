@@ -17,15 +17,15 @@ TFPP_INLINE Document with_misspelled_blocks(const Document& original, const Docu
   Document out = conformed;
   Tape& tape = DocumentAccess::tape(out);
   std::uint32_t next = 0;
-  original.tree().for_each([](std::size_t /*comment*/) {},
-                           [&](std::uint32_t entry) {
-                             const BlockRef block = block_of(original, entry);
-                             const std::uint32_t own = next++;
-                             if (!is_misspelled(block, block_of(out, own))) return;
-                             const std::size_t at = tape.size();
-                             tape.append(block);
-                             DocumentAccess::tree(out).move_block(own, at);
-                           });
+  tree_of(original).for_each([](std::size_t /*comment*/) {},
+                             [&](std::uint32_t entry) {
+                               const BlockRef block = block_of(original, entry);
+                               const std::uint32_t own = next++;
+                               if (!is_misspelled(block, block_of(out, own))) return;
+                               const std::size_t at = tape.size();
+                               tape.append(block);
+                               DocumentAccess::tree(out).move_block(own, at);
+                             });
   return out;
 }
 
@@ -62,7 +62,7 @@ TFPP_INLINE bool equal_items(const BodyStore& a, const BodyStore& b, bool with_c
 
 TFPP_INLINE bool equal_values(const StoredValue& a, const StoredValue& b) {
   NoListener silent;
-  return ValueComparison<NoListener>(silent).values(a.node(), b.node(),
+  return ValueComparison<NoListener>(silent).values(node_of(a), node_of(b),
                                                     grammar::Reading::expression);
 }
 

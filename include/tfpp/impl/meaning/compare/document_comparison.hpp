@@ -97,15 +97,17 @@ class DocumentComparison {
   }
   static void add_items_of_file(BodyParts& parts, const Document& document) {
     const grammar::BlockType& row = *file_row(document.kind()).row;
-    parts.add_items(document.header().items(), row);
-    document.tree().for_each(
-        [&](std::size_t comment) { parts.add_item(document.tape().cursor<ItemRef>(comment), row); },
+    parts.add_items(header_of(document).items(), row);
+    tree_of(document).for_each(
+        [&](std::size_t comment) {
+          parts.add_item(tape_of(document).cursor<ItemRef>(comment), row);
+        },
         [](std::uint32_t /*entry*/) {});
   }
 
   PlainArray<TopBlock> sorted_blocks(const Document& document) {
     PlainArray<TopBlock> blocks;
-    for (const BlockTree::Entry& entry : document.tree().entries()) {
+    for (const BlockTree::Entry& entry : tree_of(document).entries()) {
       const BlockRef block = block_of(document, entry);
       std::string key = BlockAddress::of(block).text();
       const std::size_t address_size = key.size();

@@ -70,7 +70,7 @@ class ArgumentPath {
 
  private:
   [[nodiscard]] bool is_whole_block() const {
-    return given_.is_absent() || Value(given_).node().is_object();
+    return given_.is_absent() || node_of(Value(given_)).is_object();
   }
 
   /// Returns whether the last step names a single block, and has no index yet.
@@ -99,7 +99,7 @@ class ArgumentPath {
       position_ = position_[step.name];
       is_attribute_ = position_.is_attribute_today() && !position_.is_implied();
     }
-    selected_ = (step.is_index ? outer[step.index] : outer[step.name]).node();
+    selected_ = node_of(step.is_index ? outer[step.index] : outer[step.name]);
     steps_.push_back(step);
   }
 
@@ -136,13 +136,13 @@ class ArgumentPath {
       Object complete(given);
       for (const MemberRef member : selected_.members()) {
         const std::string_view name = unmarked_text(member.key);
-        if (!given.node().member(name)) complete.set(name, nullptr);
+        if (!node_of(given).member(name)) complete.set(name, nullptr);
       }
       value_ = Value(complete);
     } else if (may_have_comments_ && has_comment_member(selected_) &&
-               !has_comment_member(given.node()) && code_of(comments_of(given)) == nullptr &&
+               !has_comment_member(node_of(given)) && code_of(comments_of(given)) == nullptr &&
                !usually_names_map(steps_.back().name)) {
-      value_ = Value(WithCommentMembers{selected_, given.node()});
+      value_ = Value(WithCommentMembers{selected_, node_of(given)});
     }
   }
 

@@ -17,7 +17,7 @@ TFPP_INLINE bool calls_module(const BlockView& call, std::string_view source) {
     if (text.ends_with('/')) text.remove_suffix(1);
     return text.starts_with('.') ? text.substr(text.rfind('/') + 1) : text;
   };
-  return module_of(argument_text_of(call.node(), "source")) == module_of(source);
+  return module_of(argument_text_of(node_of(call), "source")) == module_of(source);
 }
 
 TFPP_INLINE bool labels_match(const BlockView& block, std::string_view pattern) {

@@ -101,9 +101,9 @@ class Checkpoint : public DocumentWatch {
   void restore() {
     if (!is_open()) return;
     for (Checkpoint& tied : tied_) tied.restore();
-    DocumentAccess::header(owner()).replace_items(header_.items());
+    DocumentAccess::header(owner()).replace_items(Access::items(header_));
     DocumentAccess::source(owner()).loss = loss_;
-    if (saved_ || owner().tape().size() != tape_size_) {
+    if (saved_ || tape_of(owner()).size() != tape_size_) {
       save();
       install(owner(), *saved_);
     }
@@ -132,7 +132,7 @@ class Checkpoint : public DocumentWatch {
                            blocks.entries[tree.entries().size()].origin, [](const Collision&) {});
       }
     }
-    tree.take_serials(document.tree(), blocks.entries);
+    tree.take_serials(tree_of(document), blocks.entries);
     DocumentAccess::tape(document).swap(blocks.tape);
     std::swap(DocumentAccess::tree(document), tree);
     std::swap(DocumentAccess::declarations(document), declarations);
@@ -149,7 +149,7 @@ class Checkpoint : public DocumentWatch {
 
   static void note_move(DocumentWatch& watch, std::uint32_t entry) {
     auto& open = static_cast<Checkpoint&>(watch);
-    const BlockTree::Entry& before = open.owner().tree().entry(entry);
+    const BlockTree::Entry& before = tree_of(open.owner()).entry(entry);
     open.events_.push_back({.replaced = before.serial});
     if (!open.saved_) open.moves_.push_back({entry, before.block});
   }
@@ -166,7 +166,7 @@ class Checkpoint : public DocumentWatch {
     header_ = BlockView(DocumentAccess::header(owner()));
     loss_ = DocumentAccess::loss(owner());
     block_count_ = owner().size();
-    tape_size_ = owner().tape().size();
+    tape_size_ = tape_of(owner()).size();
     moves_.clear();
     saved_.reset();
     events_.clear();
@@ -177,11 +177,11 @@ class Checkpoint : public DocumentWatch {
     if (saved_) return;
     BlockSequence blocks;
     for (std::uint32_t id = 0; id < block_count_; ++id)
-      blocks.entries.push_back(owner().tree().entry(id));
+      blocks.entries.push_back(tree_of(owner()).entry(id));
     for (std::size_t i = moves_.size(); i-- > 0;)
       if (moves_[i].entry < block_count_) blocks.entries[moves_[i].entry].block = moves_[i].from;
-    const Tape& tape = owner().tape();
-    owner().tree().for_each(
+    const Tape& tape = tape_of(owner());
+    tree_of(owner()).for_each(
         [&](std::size_t comment) {
           if (comment < tape_size_) blocks.tape.append(tape.cursor(comment));
         },

@@ -55,13 +55,13 @@ TFPP_INLINE void erase_comment_lines(Document& document, std::string_view start)
   // `start` may be a part of the document.
   const std::string own(start);
   BlockSequence blocks;
-  document.tree().for_each(
+  tree_of(document).for_each(
       [&](std::size_t at) {
-        append_other_lines(blocks.tape, document.tape().cursor<ItemRef>(at), own);
+        append_other_lines(blocks.tape, tape_of(document).cursor<ItemRef>(at), own);
       },
       [&](std::uint32_t entry) {
         blocks.tape.append(block_of(document, entry));
-        blocks.entries.push_back(document.tree().entry(entry));
+        blocks.entries.push_back(tree_of(document).entry(entry));
       });
   Checkpoint::install(document, blocks);
   erase_comment_lines(DocumentAccess::header(document), own);

@@ -68,7 +68,7 @@ class DataSourceLocals {
 
   /// Returns those of `locals` that no block of the document refers to.
   [[nodiscard]] AddressTexts unused(AddressTexts locals) const {
-    for (const BlockTree::Entry& entry : document_.tree().entries()) {
+    for (const BlockTree::Entry& entry : tree_of(document_).entries()) {
       if (locals.empty()) break;
       for (const std::string& used : local_references_of(block_of(document_, entry)))
         locals.erase(used);
@@ -85,7 +85,7 @@ class DataSourceLocals {
     DocumentEditor editor(document_);
     for (const auto& [serial, locals] : by_serial) {
       const std::uint32_t entry = editor.entry_of(serial);
-      const BodyStore block = BlockView(editor.block(entry)).store();
+      const BodyStore block = Access::store(BlockView(editor.block(entry)));
       editor.replace(entry, with_more_notes(block, orphaned_local_note, locals));
     }
   }
@@ -106,7 +106,7 @@ class DataSourceLocals {
     if (!block.may_hold_text(added_local_infix)) return found;
     walk_expressions(block, [&](const ValuePosition& at) {
       for (const Reference& used :
-           references_in(at.value.node().text(), role_at(at), at.local_names))
+           references_in(node_of(at.value).text(), role_at(at), at.local_names))
         if (used.address.kind == AddressKind::local) found.insert(used.address.text());
     });
     return found;
@@ -126,7 +126,7 @@ class DataSourceLocals {
 
   void for_each_noted(std::string_view note,
                       FunctionRef<void(std::size_t, const std::string&)> visit) const {
-    for (const BlockTree::Entry& entry : document_.tree().entries()) {
+    for (const BlockTree::Entry& entry : tree_of(document_).entries()) {
       const BlockRef block = block_of(document_, entry);
       if (block.row() != grammar::locals_block) continue;
       for (const auto [key, local] : block.notes()) {
@@ -139,7 +139,7 @@ class DataSourceLocals {
 
   /// Returns an empty string if the program has given the local value another kind of value.
   [[nodiscard]] std::string resource_of(const std::string& local) const {
-    const ValueRef value = document_.local(name_of(local)).node();
+    const ValueRef value = node_of(document_.local(name_of(local)));
     if (!value.is_expression()) return {};
     const TextRole role = role_of(value, grammar::Reading::expression, false);
     for (const Reference& used : references_in(value.text(), role, {}))

@@ -21,14 +21,14 @@ inline Expr unwrapped(const ValueReader& value) {
   Expr whole = value.as_expr();
   if (!whole.view().is_template) return whole;
   const ParsedSyntax parsed = parse_template(whole.view().text);
-  if (!parsed.ok() || !parsed.tree().root().has(enclosed)) return whole;
+  if (!parsed.ok() || !Access::has(parsed.tree().root(), enclosed)) return whole;
   std::string_view inner = whole.view().text.substr(2);
   inner.remove_suffix(inner.ends_with("~}") ? 2 : 1);
   if (inner.starts_with('~')) inner.remove_prefix(1);
   inner = without_outer_space(inner);
   text::ShortText out;
   out += is_self_contained(inner) ? std::string(inner) : joined({"(\n", inner, "\n)"});
-  return Expr::from_native(std::move(out), operand_precedence(parsed.tree().root()));
+  return from_native(std::move(out), operand_precedence(parsed.tree().root()));
 }
 
 /// Returns whether a value is an expression whose result might be an object.
@@ -72,7 +72,7 @@ inline Object merged_members(const ValueReader& before, const ValueReader& added
   for (const ObjectMember& member : added.members()) {
     const std::optional<std::string_view> name = constant_name(member);
     if (const ObjectMember own = name ? find_member(before, *name) : ObjectMember(); own.key) {
-      set_member(merged, member.key.node().is_filled_content() ? member : own,
+      set_member(merged, node_of(member.key).is_filled_content() ? member : own,
                  deep_merge(own.value, member.value));
     } else {
       set_member(merged, member,
@@ -100,7 +100,7 @@ inline Value merge_into_expression(const Expr& before, const ValueReader& added)
       added.as_expr().view().text.find(MergeCall::base_name) == std::string_view::npos;
   if (const std::optional<Expr> body = can_name ? call.named_body() : std::nullopt) {
     const Value merged = merge_into_expression(*body, added);
-    return call.with_named_body(ValueReader(merged.node(), {}).as_expr());
+    return call.with_named_body(ValueReader(node_of(merged), {}).as_expr());
   }
   const auto named = [&] {
     const Expr name = expr(MergeCall::base_name);
@@ -108,14 +108,14 @@ inline Value merge_into_expression(const Expr& before, const ValueReader& added)
   };
   if (const std::optional<Value> last = call.last_object()) {
     const Expr base = call.without_last();
-    const ValueReader members(last->node(), {});
+    const ValueReader members(node_of(*last), {});
     const Value merged = merged_members(members, added, &base);
-    const Expr changed = ValueReader(merged.node(), {}).as_expr();
+    const Expr changed = ValueReader(node_of(merged), {}).as_expr();
     if (changed.view().text == members.as_expr().view().text) return before;
     const bool repeats_base =
         changed.view().text.size() > members.as_expr().view().text.size() + base.view().text.size();
     if (can_name && repeats_base && needs_name(base, added)) return named();
-    if (const auto extended = call.with_last(ValueReader(merged.node(), {}))) return *extended;
+    if (const auto extended = call.with_last(ValueReader(node_of(merged), {}))) return *extended;
   }
   if (can_name && needs_name(before, added)) return named();
   return call.followed_by(fn::merge(merged_members({}, added, &before)));
@@ -161,7 +161,7 @@ inline Value deep_merge(const ValueReader& before, const ValueReader& added) {
 TFPP_INLINE void merge_into(BodyStore& body, const Name& name, const ValueView& members) {
   if (members.is_absent()) return;
   const Value stored(members);
-  const ValueReader added(stored.node(), {});
+  const ValueReader added(node_of(stored), {});
   const ValueReader before = body.get(name.view());
   for (const ValueReader& side : {before, added}) {
     if (side.is_null() || side.is_object() || may_yield_object(side)) continue;

@@ -30,7 +30,7 @@ class DocumentEditor {
 
   /// Returns the entry of the block with this `serial` number, or `BlockTree::none` if it is gone.
   [[nodiscard]] std::uint32_t entry_of(std::size_t serial) const {
-    const auto& entries = document_.tree().entries();
+    const auto& entries = tree_of(document_).entries();
     const auto* const found =
         std::partition_point(entries.begin(), entries.end(),
                              [&](const BlockTree::Entry& entry) { return entry.serial < serial; });
@@ -47,7 +47,7 @@ class DocumentEditor {
   void replace(std::uint32_t entry, const BodyStore& block) {
     const grammar::BlockType& row = top_level_row(document_.kind(), block);
     Tape& tape = DocumentAccess::tape(document_);
-    const BlockTree& tree = document_.tree();
+    const BlockTree& tree = tree_of(document_);
     const std::size_t before = tree.entry(entry).block;
     const std::size_t at = tape.size();
     try {
@@ -78,8 +78,8 @@ class DocumentEditor {
   void rebuild(const Decide& decide) {
     BlockSequence blocks;
     Tape& tape = blocks.tape;
-    const BlockTree& old = document_.tree();
-    old.for_each([&](std::size_t comment) { tape.append(document_.tape().cursor(comment)); },
+    const BlockTree& old = tree_of(document_);
+    old.for_each([&](std::size_t comment) { tape.append(tape_of(document_).cursor(comment)); },
                  [&](std::uint32_t id) {
                    const Fate fate = decide(block(id), id, tape);
                    if (fate == Fate::kept) tape.append(block(id));

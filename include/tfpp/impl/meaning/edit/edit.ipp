@@ -51,7 +51,7 @@ inline BodyStore edited(const BlockView& block, BlockEdit edit) {
     const std::string placeholder = to_text(no_location);
     std::string message = error.what();
     const std::size_t at = message.find(placeholder);
-    const char* const file = loaded_file_of(block.node());
+    const char* const file = loaded_file_of(node_of(block));
     if (file == nullptr || at == std::string::npos) throw;
     fail({message.replace(at, placeholder.size(), file)});
   }
@@ -62,25 +62,13 @@ inline void erase_only(Document& document, std::string_view address) {
   DocumentEditor editor(document);
   const std::uint32_t entry = editor.entry_at(address);
   if (const auto local = BlockAddress::parse(address).local) {
-    BodyStore locals = BlockView(editor.block(entry)).store();
+    BodyStore locals = Access::store(BlockView(editor.block(entry)));
     locals.erase(*local);
     if (!locals.items().empty()) return editor.replace(entry, locals);
   }
   editor.rebuild([&](BlockRef, std::uint32_t id, Tape&) {
     return id == entry ? DocumentEditor::Fate::dropped : DocumentEditor::Fate::kept;
   });
-}
-
-/// Erases an added local value that the program has not asked to erase.
-inline void release_local(Document& document, const std::string& address) {
-  erase_only(document, address);
-  DocumentAccess::source(document).released_locals += address + ' ';
-}
-
-/// Returns whether `release_local` has already removed what the program now erases or moves.
-inline bool is_released(const Document& document, std::string_view address) {
-  return grammar::has_word(DocumentAccess::source(document).released_locals, address) &&
-         !document.find(address);
 }
 
 /// Erases the added local values that are unused, and are orphaned or among `released`.
@@ -90,7 +78,7 @@ inline void erase_added_locals(Document& document, const AddressTexts& erased,
   DataSourceLocals added(document);
   added.note_orphans(erased);
   released.merge(added.orphans());
-  for (const std::string& local : added.unused(released)) release_local(document, local);
+  for (const std::string& local : added.unused(released)) erase_only(document, local);
 }
 
 /// Replaces a block, which may have been the last to use an orphaned local value.
@@ -105,7 +93,7 @@ inline void replace_block(Document& document, std::uint32_t entry, const BodySto
 inline Locals single_local(const Document& document, std::string_view address) {
   const std::string name = *BlockAddress::parse(address).local;
   const auto is_wanted = [&](ItemRef item) { return item.as_argument() && item.name() == name; };
-  return typed_block<Locals>(with_items(document.at(address).store(), is_wanted));
+  return typed_block<Locals>(with_items(Access::store(document.at(address)), is_wanted));
 }
 
 /// Returns false if the block has been erased before its turn.
@@ -119,25 +107,25 @@ inline bool edit_by_serial(Document& document, const Watch& watch, std::size_t s
   const BodyStore block = edited(before, edit);
   require_open(watch, "document");
   const auto reject = [&](std::string_view why) {
-    fail({describe_with_place(before.node()), why});
+    fail({describe_with_place(node_of(before)), why});
   };
   if (!block.is_block()) reject(" was moved from during edit(); copy the block instead");
-  if (!same_labels(before.node(), block.node())) {
+  if (!same_labels(node_of(before), block.node())) {
     reject(
         " changed its type or labels during edit(); use rename() to rename a block, or erase() and "
         "add() to replace it");
   }
   const DocumentEditor editor(document);
   const std::uint32_t entry = editor.entry_of(serial);
-  if (entry != BlockTree::none && editor.block(entry).is_copy_of(before.node())) {
+  if (entry != BlockTree::none && editor.block(entry).is_copy_of(node_of(before))) {
     const std::string former = former_name_in(block, checkpoint.events(), first_event);
-    if (!former.empty() && !block.node().is_copy_of(before.node())) {
+    if (!former.empty() && !block.node().is_copy_of(node_of(before))) {
       reject(joined({" refers to ", former,
                      ", which was renamed while a callback was editing the block; rename after the "
                      "edit has returned, or refer to the new name"}));
     }
     replace_block(document, entry, block);
-  } else if (!block.node().is_copy_of(before.store().node())) {
+  } else if (!block.node().is_copy_of(Access::store(before).node())) {
     reject(joined({entry == BlockTree::none ? " was erased from" : " was changed in",
                    " the document while a callback was editing it, so one of the two changes would "
                    "be lost; make the other change after the edit has returned"}));
@@ -163,7 +151,7 @@ inline BodyStore edit_settings(Document& document, const Watch& watch,
 inline Serials matching_serials(const Document& document, BlockCondition is_wanted,
                                 std::string_view pattern) {
   Serials serials;
-  for (const BlockTree::Entry& entry : document.tree().entries()) {
+  for (const BlockTree::Entry& entry : tree_of(document).entries()) {
     const BlockView block(block_of(document, entry));
     if (is_wanted(block) && labels_match(block, pattern)) serials.push_back(entry.serial);
   }
@@ -173,7 +161,7 @@ inline Serials matching_serials(const Document& document, BlockCondition is_want
 TFPP_INLINE void edit_at(Document& document, std::string_view address, BlockEdit edit) {
   const std::uint32_t entry = DocumentEditor(document).entry_at(address);
   Checkpoint::change_or_restore(document, [&](const Watch& watch) {
-    const BlockTree::Entry first = document.tree().entry(entry);
+    const BlockTree::Entry first = tree_of(document).entry(entry);
     if (first.next != BlockTree::none &&
         block_of(document, first).row() == grammar::terraform_block) {
       const SpreadSettings settings(document, entry);
@@ -228,7 +216,6 @@ TFPP_INLINE std::size_t edit_each(EditedModules& modules, BlockCondition is_want
 }
 
 TFPP_INLINE void erase_at(Document& document, std::string_view address) {
-  if (is_released(document, address)) return;
   const BlockRef block = block_of(document, DocumentEditor(document).entry_at(address));
   const BlockAddress erased = BlockAddress::parse(address);
   const AddressTexts released =
@@ -241,7 +228,7 @@ TFPP_INLINE void erase_at(Document& document, std::string_view address) {
 TFPP_INLINE std::size_t erase_where(Document& document, BlockCondition condition) {
   return Checkpoint::change_or_restore(document, [&](const Checkpoint& start) {
     Serials erased;
-    const PlainArray<BlockTree::Entry> entries = document.tree().entries();
+    const PlainArray<BlockTree::Entry> entries = tree_of(document).entries();
     for (const BlockTree::Entry& entry : entries) {
       const BlockView block = view_by_serial(document, entry.serial);
       std::size_t event = start.events().size();
@@ -251,7 +238,7 @@ TFPP_INLINE std::size_t erase_where(Document& document, BlockCondition condition
         const std::optional<std::size_t> replaced = start.events()[event].replaced;
         if (!replaced || !std::binary_search(erased.begin(), erased.end(), *replaced)) continue;
         if (const BlockView lost = view_by_serial(document, *replaced)) {
-          fail({describe_with_place(lost.node()),
+          fail({describe_with_place(node_of(lost)),
                 " was changed after erase_if had chosen it, so the change would be lost; make it "
                 "after erase_if has returned"});
         }
@@ -261,7 +248,7 @@ TFPP_INLINE std::size_t erase_where(Document& document, BlockCondition condition
     const std::size_t before = document.size();
     AddressTexts resources;
     DocumentEditor(document).rebuild([&](BlockRef block, std::uint32_t id, Tape&) {
-      if (!std::binary_search(erased.begin(), erased.end(), document.tree().entry(id).serial))
+      if (!std::binary_search(erased.begin(), erased.end(), tree_of(document).entry(id).serial))
         return DocumentEditor::Fate::kept;
       if (block.row() == grammar::resource_block) resources.insert(BlockAddress::of(block).text());
       return DocumentEditor::Fate::dropped;
@@ -296,7 +283,6 @@ TFPP_INLINE bool replace_namesake(Document& document, const BodyStore& block) {
 }  // namespace detail
 
 TFPP_INLINE void move_block(Document& from, std::string_view address, Document& to) {
-  if (detail::is_released(from, address) && to.find(address)) return;
   const BlockView block = from.at(address);
   if (&from == &to) return;
   // Undoing one half of the move would lose the block, or leave it in both documents.
@@ -307,11 +293,11 @@ TFPP_INLINE void move_block(Document& from, std::string_view address, Document& 
   if (detail::BlockAddress::parse(address).local) {
     to.add(detail::single_local(from, address));
   } else {
-    locals = added.used_by(block.node());
+    locals = added.used_by(detail::node_of(block));
     to.add(block.copy<Block>());
     const std::uint32_t entry = detail::DocumentEditor(from).entry_at(address);
     if (detail::Checkpoint::is_edited(to))
-      detail::Checkpoint::record(from, {.moved = from.tree().entry(entry).serial});
+      detail::Checkpoint::record(from, {.moved = detail::tree_of(from).entry(entry).serial});
   }
   detail::erase_only(from, address);
   for (const std::string& local : added.unused(locals)) {
@@ -319,7 +305,7 @@ TFPP_INLINE void move_block(Document& from, std::string_view address, Document& 
         detail::single_local(from, local), detail::orphaned_local_note, std::vector{local});
     // The program may have copied the local value already.
     if (!to.find(local)) to.add(detail::typed_block<Locals>(orphan));
-    detail::release_local(from, local);
+    detail::erase_only(from, local);
   }
 }
 

@@ -19,7 +19,7 @@ namespace tfpp::detail {
 /// Returns the name of a member, unless it is computed.
 inline std::optional<std::string_view> constant_name(const ObjectMember& member) {
   if (!member.key.is_expr()) return member.name;
-  const std::string_view name = marked_name(member.key.node());
+  const std::string_view name = marked_name(node_of(member.key));
   return name.empty() ? std::nullopt : std::optional(name);
 }
 
@@ -49,11 +49,11 @@ inline bool is_marked_empty(const ValueReader& value) {
 /// Adds or removes the mark of the member `name`, which must exist. This edits the tape, because
 /// `Object::set` simplifies a key.
 inline void set_mark(Object& object, std::string_view name, bool has_mark) {
-  const ValueRef changed = find_member(ValueReader(object.node(), {}), name).key.node();
+  const ValueRef changed = node_of(find_member(ValueReader(node_of(object), {}), name).key);
   Tape tape;
   TapeBuilder builder(tape);
-  const std::size_t at = builder.open_like(object.node());
-  for (const auto [key, value] : object.node().members()) {
+  const std::size_t at = builder.open_like(node_of(object));
+  for (const auto [key, value] : node_of(object).members()) {
     if (key != changed) {
       tape.append(key);
     } else if (has_mark) {
@@ -69,7 +69,7 @@ inline void set_mark(Object& object, std::string_view name, bool has_mark) {
 
 /// Like `Object::set`, but finds a marked key too, and keeps its mark.
 inline void set_named(Object& object, std::string_view name, const ValueView& value) {
-  const bool has_mark = find_member(ValueReader(object.node(), {}), name).key.is_expr();
+  const bool has_mark = find_member(ValueReader(node_of(object), {}), name).key.is_expr();
   if (has_mark) set_mark(object, name, false);
   object.set(name, value);
   if (has_mark && !value.is_absent()) set_mark(object, name, true);
@@ -77,7 +77,7 @@ inline void set_named(Object& object, std::string_view name, const ValueView& va
 
 /// Sets the member that has the same key as `member`.
 inline void set_member(Object& object, const ObjectMember& member, const ValueView& value) {
-  if (const ValueRef key = member.key.node(); key.is_filled_content())
+  if (const ValueRef key = node_of(member.key); key.is_filled_content())
     return static_cast<void>(object.set(BasicKey<true>(key.as_key()), value));
   if (const std::optional<std::string_view> name = constant_name(member))
     return set_named(object, *name, value);
@@ -86,8 +86,8 @@ inline void set_member(Object& object, const ObjectMember& member, const ValueVi
 
 /// Returns `object` with its first key marked, or `${{}}` if it is empty.
 inline Value with_mark(Object object) {
-  const ValueReader members(object.node(), {});
-  if (members.empty()) return Expr::from_native(text::ShortText("{}"), Precedence::primary);
+  const ValueReader members(node_of(object), {});
+  if (members.empty()) return from_native(text::ShortText("{}"), Precedence::primary);
   // Any other key already rules out blocks.
   if (const std::string first((*members.members().begin()).name);
       text::is_identifier(first) && find_member(members, first).key)

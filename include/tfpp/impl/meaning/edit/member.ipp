@@ -77,8 +77,8 @@ class PathSetter {
     const bool had_block_syntax = argument.has_block_syntax();
     // If the new value has objects, the built-in table decides whether they must become blocks.
     const bool stays_attribute =
-        argument.looks_like_blocks() &&
-        (!at[name].is_attribute() || value_.is_absent() || !may_hold_objects(Value(value_).node()));
+        argument.looks_like_blocks() && (!at[name].is_attribute() || value_.is_absent() ||
+                                         !may_hold_objects(node_of(Value(value_))));
     if (stored.value()) {
       PathSetter(path_, *stored.value()).set_in_argument(body, argument, stored.steps());
     } else {
@@ -120,7 +120,7 @@ class PathSetter {
 
   /// Returns whether the new value can replace or remove a block.
   [[nodiscard]] bool is_whole_block() const {
-    return value_.is_absent() || Value(value_).node().is_object();
+    return value_.is_absent() || node_of(Value(value_)).is_object();
   }
 
   /// @param at the position of `nested`
@@ -135,7 +135,7 @@ class PathSetter {
       single.add_blocks(nested.type(), LabelTexts(nested), object, nested.where());
       Tape commented;
       DataForBlocks(object).append_with_old_comments(
-          commented, nested, single.items().blocks().front(), object.node());
+          commented, nested, single.items().blocks().front(), node_of(object));
       tape.append(commented.items().blocks().front().items());
     } else {
       BodyStore inner = BodyStore::copy_of(nested).with_moving_comments();
@@ -184,7 +184,7 @@ class PathSetter {
     for (const ObjectMember& member : value.members()) {
       if (StepScanner inner = rest; inner.take_name(member.name)) {
         steps.push_back({std::string(member.name)});
-        if (find_member(value, member.name).key.node() != member.key.node())
+        if (node_of(find_member(value, member.name).key) != node_of(member.key))
           steps.back() = {.index = position, .is_position = true};
         if (match(member.value, inner, steps)) return true;
         steps.resize(depth);
@@ -201,7 +201,7 @@ class PathSetter {
     for (std::size_t i = 1; i < steps.size() && value; ++i) {
       // `edit_blocks` would rearrange these, and so change the paths of other values.
       if (steps[i].is_position || value["dynamic"] || value[0].is_list() ||
-          likeness_of(value.node()) == BlockLikeness::impossible)
+          likeness_of(node_of(value)) == BlockLikeness::impossible)
         return false;
       if (value[comment_property]) return text::is_identifier(steps[i].name);
       value = steps[i].is_index ? value[steps[i].index] : value[steps[i].name];
@@ -260,7 +260,7 @@ class PathSetter {
     alone.set(name, changed);
     Items stored = alone.items();
     const CommentedItem now = take_item(stored);
-    const ValueRef selected = setter.selected_in(before).node();
+    const ValueRef selected = node_of(setter.selected_in(before));
     const ValueRef replaced = value_.is_absent() ? ValueRef() : selected;
     const ValueRef removed = value_.is_absent() ? selected : ValueRef();
     Tape commented;

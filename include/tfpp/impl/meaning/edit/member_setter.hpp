@@ -80,7 +80,7 @@ class MemberSetter {
   [[nodiscard]] Value with_member_at(const ValueReader& before, std::size_t depth) const {
     Tape tape;
     TapeBuilder builder(tape);
-    const std::size_t at = builder.open_like(before.node());
+    const std::size_t at = builder.open_like(node_of(before));
     std::size_t position = 0;
     for (const ObjectMember& member : before.members()) {
       const bool is_selected = position++ == steps_[depth].index;
@@ -88,8 +88,8 @@ class MemberSetter {
       const Value value = !is_selected     ? member.value.to_value()
                           : is_last(depth) ? Value(value_)
                                            : apply(member.value, depth + 1);
-      tape.append(member.key.node());
-      tape.append(value.node());
+      tape.append(node_of(member.key));
+      tape.append(node_of(value));
     }
     return Stored{builder.close_value(at)};
   }

@@ -37,7 +37,7 @@ class Merger {
   explicit Merger(Document& into) noexcept : into_(into) {}
 
   void add(BlockRef block) {
-    const BodyStore store = BlockView(block).store();
+    const BodyStore store = Access::store(BlockView(block));
     std::vector<MergeConflict> conflicts = conflicts_of(block);
     if (conflicts.empty()) return append(store);
     const grammar::BlockType& row = store.row();
@@ -66,14 +66,14 @@ class Merger {
   [[nodiscard]] std::vector<MergeConflict> conflicts_of(BlockRef block) const {
     std::vector<MergeConflict> out;
     DocumentAccess::declarations(std::as_const(into_))
-        .check(into_.tree(), into_.tape(), block, [&](const Collision& collision) {
+        .check(tree_of(into_), tape_of(into_), block, [&](const Collision& collision) {
           // A block can also conflict with itself.
-          const bool is_own = collision.earlier == into_.tree().entries().size();
+          const bool is_own = collision.earlier == tree_of(into_).entries().size();
           const BlockView earlier(is_own ? block : block_of(into_, collision.earlier));
           out.push_back({std::string(collision.what), std::string(collision.conflicts_with),
                          BlockAddress::of(block).text(), earlier.where(), block.where(),
                          same(earlier, BlockView(block))});
-          if (const char* file = loaded_file_of(earlier.node())) out.back().existing_file = file;
+          if (const char* file = loaded_file_of(node_of(earlier))) out.back().existing_file = file;
           if (const char* file = loaded_file_of(block)) out.back().incoming_file = file;
         });
     return out;
@@ -90,14 +90,14 @@ class Merger {
   static bool same(const BlockView& earlier, const BlockView& later) {
     if (earlier.row().uniqueness != grammar::Uniqueness::arguments &&
         earlier.row() != grammar::terraform_block)
-      return earlier.store() == later.store();
+      return Access::store(earlier) == Access::store(later);
     for (const ArgumentView& argument : later.arguments()) {
       const ValueReader other = earlier.get(argument.name);
       if (!other || !(other.to_value() == argument.value.to_value())) return false;
     }
     for (const BlockView& nested : later.blocks()) {
       const BlockView other = earlier.block(nested.type());
-      if (!other || !(other.store() == nested.store())) return false;
+      if (!other || !(Access::store(other) == Access::store(nested))) return false;
     }
     return true;
   }

@@ -52,7 +52,7 @@ class MergeCall {
       out += printed(arguments_[i]).view().text;
     }
     out += ')';
-    return Expr::from_native(std::move(out), Precedence::primary);
+    return from_native(std::move(out), Precedence::primary);
   }
 
   /// Returns the call with other members in its last argument, unless that would lose line breaks
@@ -62,7 +62,7 @@ class MergeCall {
     const SyntaxNode object = arguments_.back();
     if (!has_layout(span_of(object).in(text_))) return replaced(span_of(object), members.as_expr());
     const std::optional<Value> before = last_object();
-    const ValueReader old(before->node(), {});
+    const ValueReader old(node_of(*before), {});
     std::vector<SyntaxNode> parts;
     for (const SyntaxNode part : object) parts.push_back(part);
     if (parts.size() != 2 * old.size() || !starts_line(object.end_offset() - 1))
@@ -82,7 +82,7 @@ class MergeCall {
       const TextSpan span = span_of(value);
       const std::string text = to_native(member.value);
       if (text == to_native(earlier[index++].value)) continue;
-      if (has_layout(span.in(text_)) || value.has(enclosed)) return std::nullopt;
+      if (has_layout(span.in(text_)) || Access::has(value, enclosed)) return std::nullopt;
       (out += TextSpan{done, span.begin}.in(text_)) += text;
       done = span.end;
     }
@@ -116,16 +116,16 @@ class MergeCall {
       }
     }
     out += rest;
-    return Expr::from_native(std::move(out), Precedence::primary);
+    return from_native(std::move(out), Precedence::primary);
   }
 
   /// Returns `body`, in which `base_name` stands for `base`.
   [[nodiscard]] static Expr naming(const Expr& base, const Expr& body) {
     const Value list = List{base};
     text::ShortText out;
-    out += joined({"[for ", base_name, " in ", ValueReader(list.node(), {}).as_expr().view().text,
+    out += joined({"[for ", base_name, " in ", ValueReader(node_of(list), {}).as_expr().view().text,
                    " : ", body.view().text, "][0]"});
-    return Expr::from_native(std::move(out), Precedence::primary);
+    return from_native(std::move(out), Precedence::primary);
   }
 
   /// Returns the body, if this is a result of `naming`.
@@ -169,7 +169,7 @@ class MergeCall {
   static Expr from_text(std::string_view source) {
     text::ShortText out;
     out += source;
-    return Expr::from_native(std::move(out), Precedence::primary);
+    return from_native(std::move(out), Precedence::primary);
   }
 
   [[nodiscard]] std::size_t line_begin(std::size_t at) const noexcept {
@@ -241,7 +241,7 @@ class MergeCall {
   [[nodiscard]] Expr printed(const SyntaxNode& node) const {
     text::ShortText out;
     SyntaxPrinter(out, parsed_.tree()).print(node);
-    return Expr::from_native(std::move(out), precedence_of(node));
+    return from_native(std::move(out), precedence_of(node));
   }
 
   [[nodiscard]] Value value_of(const SyntaxNode& node) const {

@@ -249,7 +249,7 @@ class BodyReplacer {
         const ValueRef model = has_complete_objects(argument) ? object : ValueRef();
         const Value value(BodyValue{{body->items(), code, meaning, model}, is_list});
         comments.append_part(comments_in(comments_of(value)), tape_.size() - root, 0);
-        tape_.append(value.node());
+        tape_.append(node_of(value));
       } else {
         tape_.append(object);
       }

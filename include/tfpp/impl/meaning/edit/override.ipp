@@ -60,12 +60,12 @@ class Overrider {
 
   void apply(const BlockView& block) {
     const grammar::BlockType* row = &block.row();
-    const grammar::BlockOverride rule = grammar::block_override(*row);
+    const detail::BlockOverride rule = detail::block_override(*row);
     // `terraform` blocks are merged afterwards, setting by setting.
-    if (rule.effect == grammar::OverrideEffect::ignored || row == grammar::terraform_block) return;
+    if (rule.effect == detail::OverrideEffect::ignored || row == grammar::terraform_block) return;
     if (row == grammar::locals_block) return override_locals(block);
     if (row == grammar::provider_block) return override_provider(block);
-    if (rule.effect == grammar::OverrideEffect::merges)
+    if (rule.effect == detail::OverrideEffect::merges)
       return override_block(block, rule.missing_base);
     if (row == grammar::check_block)
       return report(block, "Can't override check blocks",
@@ -77,7 +77,7 @@ class Overrider {
   }
 
   void override_block(const BlockView& block, std::string_view missing) {
-    const std::uint32_t entry = find(BlockAddress::of(block.node()));
+    const std::uint32_t entry = find(BlockAddress::of(node_of(block)));
     if (entry == BlockTree::none)
       return report(block, missing,
                     joined({"There is no ", block.address(),
@@ -86,10 +86,10 @@ class Overrider {
   }
 
   void override_provider(const BlockView& block) {
-    const std::uint32_t entry = find(BlockAddress::of(block.node()));
+    const std::uint32_t entry = find(BlockAddress::of(node_of(block)));
     if (entry != BlockTree::none) return replace(block, entry);
-    if (alias_of(block.node()).empty()) return add(block.store());
-    report(block, grammar::block_override(block.row()).missing_base,
+    if (alias_of(node_of(block)).empty()) return add(Access::store(block));
+    report(block, detail::block_override(block.row()).missing_base,
            "An override file cannot add an aliased provider configuration. Declare it in an "
            "ordinary file first.");
   }
@@ -98,20 +98,20 @@ class Overrider {
     for (const ArgumentView& local : block.arguments()) {
       const std::uint32_t entry = find(BlockAddress::of_local(local.name));
       if (entry == BlockTree::none) {
-        report(block, grammar::block_override(block.row()).missing_base,
+        report(block, detail::block_override(block.row()).missing_base,
                joined({"There is no local value \"", local.name,
                        "\" to override. Declare it in an ordinary file first."}),
                local.name);
         continue;
       }
-      BodyStore locals = BlockView(editor_.block(entry)).store();
-      locals.set(Name(local.name), Stored{local.value.node()});
+      BodyStore locals = Access::store(BlockView(editor_.block(entry)));
+      locals.set(Name(local.name), Stored{node_of(local.value)});
       editor_.replace(entry, locals);
     }
   }
 
   void replace(const BlockView& block, std::uint32_t entry) {
-    OverriddenBody body(BlockView(editor_.block(entry)).store(), block, problems_);
+    OverriddenBody body(Access::store(BlockView(editor_.block(entry))), block, problems_);
     editor_.replace(entry, std::move(body).take());
   }
 
@@ -120,10 +120,10 @@ class Overrider {
   void override_requirements(const BlockView& block) {
     for (const BlockView& requirements : block.blocks("required_providers")) {
       const std::uint32_t entry = terraform_with("required_providers");
-      BodyStore target = BlockView(editor_.block(entry)).store();
+      BodyStore target = Access::store(BlockView(editor_.block(entry)));
       target.edit_block("required_providers", requirements.where(), [&](BodyStore& body) {
         for (const ArgumentView& required : requirements.arguments())
-          body.set(Name(required.name), Stored{required.value.node()});
+          body.set(Name(required.name), Stored{node_of(required.value)});
       });
       editor_.replace(entry, target);
     }
@@ -135,11 +135,11 @@ class Overrider {
     for (const BlockView& block : override.blocks(grammar::terraform_block.name)) {
       const ValueReader version = block.get("required_version");
       if (!version) continue;
-      const Stored value{version.node()};
+      const Stored value{node_of(version)};
       if (std::exchange(first, false)) {
         const std::uint32_t kept = terraform_with("required_version");
         for (const std::uint32_t entry : terraform_blocks()) {
-          BodyStore terraform = BlockView(editor_.block(entry)).store();
+          BodyStore terraform = Access::store(BlockView(editor_.block(entry)));
           if (entry == kept) {
             terraform.set("required_version", value);
           } else {
@@ -174,21 +174,21 @@ class Overrider {
     }
     std::uint32_t target = BlockTree::none;
     for (const std::uint32_t entry : terraform_blocks()) {
-      const BodyStore before = BlockView(editor_.block(entry)).store();
+      const BodyStore before = Access::store(BlockView(editor_.block(entry)));
       const BodyStore after = without_blocks(without_blocks(before, "backend"), "cloud");
       if (after.tape().size() == before.tape().size()) continue;
       editor_.replace(entry, after);
       if (target == BlockTree::none) target = entry;
     }
     if (target == BlockTree::none) target = terraform_with("");
-    BodyStore terraform = BlockView(editor_.block(target)).store();
-    terraform.add_block(found[0].store());
+    BodyStore terraform = Access::store(BlockView(editor_.block(target)));
+    terraform.add_block(Access::store(found[0]));
     editor_.replace(target, terraform);
   }
 
   [[nodiscard]] std::vector<std::uint32_t> terraform_blocks() const {
     std::vector<std::uint32_t> out;
-    for (std::uint32_t entry = 0; entry < base_.tree().entries().size(); ++entry)
+    for (std::uint32_t entry = 0; entry < tree_of(base_).entries().size(); ++entry)
       if (BlockView(editor_.block(entry)).row() == grammar::terraform_block) out.push_back(entry);
     return out;
   }

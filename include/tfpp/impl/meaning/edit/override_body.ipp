@@ -17,14 +17,14 @@ TFPP_INLINE OverriddenBody::OverriddenBody(BodyStore base, const BlockView& over
                                            std::vector<OverrideProblem>& problems)
     : body_(std::move(base)), over_(over), problems_(problems) {
   if (const BlockView escape = body_.view().block("_")) {
-    escape_ = escape.store();
+    escape_ = Access::store(escape);
     body_ = without_blocks(body_, "_");
   }
   const BlockView over_escape = over.block("_");
   replace_blocks(over);
   if (over_escape) replace_blocks(over_escape);
-  for (const ItemRef item : over.items()) apply(item);
-  for (const ItemRef item : over_escape.items()) apply_escaped(item);
+  for (const ItemRef item : Access::items(over)) apply(item);
+  for (const ItemRef item : Access::items(over_escape)) apply_escaped(item);
   if (escape_.is_block()) body_.add_block(escape_);
 }
 
@@ -33,7 +33,7 @@ TFPP_INLINE std::string_view OverriddenBody::effective_type(BlockRef block) noex
 }
 
 TFPP_INLINE void OverriddenBody::replace_blocks(const BlockView& over) {
-  for (const BlockRef block : over.items().blocks())
+  for (const BlockRef block : Access::items(over).blocks())
     if (is_open(block)) remove_type(effective_type(block), true);
 }
 
@@ -62,7 +62,7 @@ TFPP_INLINE void OverriddenBody::apply(ItemRef item) {
   const BlockRef block = item.as_block();
   if (!block) return;
   const std::string_view type = block.type();
-  if (is_open(block)) return body_.add_block(BlockView(block).store());
+  if (is_open(block)) return body_.add_block(Access::store(BlockView(block)));
   const grammar::BlockType& row = block.row();
   // The constructor merges the escape block.
   if (row == grammar::schema_escape_block || row == grammar::argument_escape_block) return;
@@ -72,16 +72,16 @@ TFPP_INLINE void OverriddenBody::apply(ItemRef item) {
       config = OverriddenBody(config, over, problems_).take();
     });
   }
-  const grammar::OverrideEffect effect = grammar::nested_block_override(row);
-  if (effect == grammar::OverrideEffect::merges) return apply_lifecycle(BlockView(block));
-  if (effect == grammar::OverrideEffect::rejected) return reject_condition(type);
+  const OverrideEffect effect = nested_block_override(row);
+  if (effect == OverrideEffect::merges) return apply_lifecycle(BlockView(block));
+  if (effect == OverrideEffect::rejected) return reject_condition(type);
   if (replaced_types_.insert(type).second) body_ = without_blocks(body_, type);
-  body_.add_block(BlockView(block).store());
+  body_.add_block(Access::store(BlockView(block)));
 }
 
 TFPP_INLINE void OverriddenBody::apply_escaped(ItemRef item) {
   if (const BlockRef block = item.as_block()) {
-    escape().add_block(BlockView(block).store());
+    escape().add_block(Access::store(BlockView(block)));
   } else if (const ArgumentRef argument = item.as_argument()) {
     const std::string_view name = argument.name();
     const bool is_outside = !is_listed(name) && !is_escaped(name) && body_.find_value(Name(name));
@@ -95,14 +95,14 @@ TFPP_INLINE void OverriddenBody::apply_argument(ArgumentRef argument) {
   const bool is_empty =
       value.is_null() || ((value.is_compound() || value.is_text()) && value.empty());
   if (is_listed(name)) {
-    const grammar::ArgumentOverride rule = grammar::argument_override(body_.row(), name);
-    if (rule.effect == grammar::OverrideEffect::rejected) {
+    const ArgumentOverride rule = argument_override(body_.row(), name);
+    if (rule.effect == OverrideEffect::rejected) {
       if (!is_empty)
         report("Unsupported override",
                "The depends_on argument cannot be overridden. Set it in the original block.", name);
       return;
     }
-    if (rule.effect == grammar::OverrideEffect::replaces_unless_empty && is_empty) return;
+    if (rule.effect == OverrideEffect::replaces_unless_empty && is_empty) return;
     if (!rule.loses_to.empty() && body_.find_value(Name(rule.loses_to))) return;
     if (!rule.wins_over.empty()) body_.erase(Name(rule.wins_over));
     return set(body_, argument);
@@ -131,17 +131,16 @@ TFPP_INLINE void OverriddenBody::set(BodyStore& body, ArgumentRef argument) {
 
 TFPP_INLINE void OverriddenBody::apply_lifecycle(const BlockView& over) {
   for (const BlockView& nested : over.blocks()) {
-    if (grammar::nested_block_override(nested.row()) == grammar::OverrideEffect::rejected)
+    if (nested_block_override(nested.row()) == OverrideEffect::rejected)
       reject_condition(nested.type());
   }
   std::vector<ArgumentView> changes;
   const ValueReader before = body_.view().block("lifecycle").get("ignore_changes");
   const bool ignores_all = before && before.kind() == ValueKind::text;
   for (const ArgumentView& argument : over.arguments()) {
-    const grammar::OverrideEffect effect =
-        grammar::argument_override(over.row(), argument.name).effect;
-    if (effect == grammar::OverrideEffect::ignored) continue;
-    const bool no_change = effect == grammar::OverrideEffect::replaces_unless_empty &&
+    const OverrideEffect effect = argument_override(over.row(), argument.name).effect;
+    if (effect == OverrideEffect::ignored) continue;
+    const bool no_change = effect == OverrideEffect::replaces_unless_empty &&
                            (ignores_all || argument.value.begin() == argument.value.end()) &&
                            argument.value.kind() == ValueKind::list;
     if (!no_change) changes.push_back(argument);
@@ -149,7 +148,7 @@ TFPP_INLINE void OverriddenBody::apply_lifecycle(const BlockView& over) {
   if (changes.empty()) return;
   body_.edit_block("lifecycle", over.where(), [&](BodyStore& lifecycle) {
     for (const ArgumentView& argument : changes)
-      lifecycle.set(Name(argument.name), Stored{argument.value.node()});
+      lifecycle.set(Name(argument.name), Stored{node_of(argument.value)});
   });
 }
 

@@ -110,7 +110,7 @@ class Renamer {
     if (block.row() != grammar::run_block) return false;
     const auto modules = BlockView(block).blocks(grammar::module_block.name);
     if (modules.empty()) return false;
-    const std::string_view source = argument_text_of(modules[0].node(), "source");
+    const std::string_view source = argument_text_of(node_of(modules[0]), "source");
     return source != "./" && source != ".";
   }
 
@@ -158,7 +158,7 @@ class Renamer {
   [[nodiscard]] std::string earlier_successor() const {
     std::unordered_map<std::string_view, std::string_view> moves;
     for (const BlockView& move : document_.blocks(grammar::moved_block.name))
-      moves.emplace(argument_text_of(move.node(), "from"), argument_text_of(move.node(), "to"));
+      moves.emplace(argument_text_of(node_of(move), "from"), argument_text_of(node_of(move), "to"));
     auto move = moves.extract(to_.text());
     if (!move) return {};
     const std::string_view successor = move.mapped();

@@ -33,8 +33,8 @@ inline bool declare_providers(Document& document, const Body& missing,
       has_home ? BlockView(editor.block(home)).copy<Terraform>() : Terraform(where);
 
   bool has_changed = false;
-  if (const ValueReader built_in = missing.get(grammar::built_in_provider)) {
-    settings.required_provider(grammar::built_in_provider, {built_in["source"].as_string()}, where);
+  if (const ValueReader built_in = missing.get(detail::built_in_provider)) {
+    settings.required_provider(detail::built_in_provider, {built_in["source"].as_string()}, where);
     has_changed = true;
   }
   for (const KnownProvider& provider : known) {
@@ -94,9 +94,9 @@ TFPP_INLINE void require_used_providers(DocumentsRef documents,
                                         std::initializer_list<KnownProvider> known,
                                         std::source_location where) {
   using detail::EditedFile;
-  if (Document* const document = documents.document())
+  if (Document* const document = detail::Access::document(documents))
     return require_used_providers(*document, known, where);
-  documents.edit([&](detail::EditedModules& modules) {
+  detail::Access::edit(documents, [&](detail::EditedModules& modules) {
     for (std::vector<EditedFile>& files : modules) {
       std::vector<int> ranks;
       ranks.reserve(files.size());

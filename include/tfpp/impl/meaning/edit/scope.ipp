@@ -106,7 +106,7 @@ class ScopeAddition {
     for (const std::string& address : names_)
       for (const std::shared_ptr<ScopeUse>& use : scope_.uses_[address])
         if (seen.insert(use.get()).second) plan_update(use, updates);
-    auto entry = static_cast<std::uint32_t>(scope_.document_.tree().entries().size());
+    auto entry = static_cast<std::uint32_t>(tree_of(scope_.document_).entries().size());
     Checkpoint::change_or_restore(scope_.document_, [&](const Watch&) {
       for (const Update& update : updates)
         editor_.replace(editor_.entry_of(update.use->serial), update.after);
@@ -116,7 +116,7 @@ class ScopeAddition {
     });
     for (const std::shared_ptr<ScopeUse>& use : added_) {
       while (may_be_joined(editor_.block(entry))) ++entry;
-      use->serial = scope_.document_.tree().entry(entry++).serial;
+      use->serial = tree_of(scope_.document_).entry(entry++).serial;
     }
     if (Checkpoint::innermost(scope_.document_) != nullptr) prepare_undo(updates);
     for (Update& update : updates) update.use->mentions = std::move(update.mentions);
@@ -300,7 +300,7 @@ class ScopeAddition {
 
   [[nodiscard]] BodyStore locals_with_prefix(const BlockView& block) const {
     Tape items;
-    for (Items rest = block.items(); !rest.empty();) {
+    for (Items rest = Access::items(block); !rest.empty();) {
       const CommentedItem next = take_item(rest);
       if (const ArgumentRef local = next.item.as_argument()) {
         Locals one;
@@ -311,7 +311,7 @@ class ScopeAddition {
         items.append(next.items);
       }
     }
-    return block.store().with_items(items.items());
+    return Access::store(block).with_items(items.items());
   }
 
   using Text = std::optional<std::string>;
@@ -438,7 +438,7 @@ TFPP_INLINE detail::BodyStore Scope::add_block(const detail::BodyStore& block) {
 
 TFPP_INLINE void Scope::add_part(const Document& part) {
   detail::ScopeAddition addition(*this);
-  for (const BlockView& block : part.blocks()) addition.declare(block.node());
+  for (const BlockView& block : part.blocks()) addition.declare(detail::node_of(block));
   Document bound = detail::DocumentAccess::make(part.kind());
   detail::DocumentAccess::append(bound, part, [&](const detail::BodyStore& block) {
     bound.add(detail::typed_block<Block>(addition.bind(block)));

@@ -25,7 +25,7 @@ class SpreadSettings {
  public:
   /// @param first the entry of the first `terraform` block
   SpreadSettings(const Document& document, std::uint32_t first) {
-    const BlockTree& tree = document.tree();
+    const BlockTree& tree = tree_of(document);
     for (std::uint32_t entry = first; entry != BlockTree::none; entry = tree.entry(entry).next) {
       const BlockRef block = block_of(document, entry);
       const std::size_t known = owners_.size();

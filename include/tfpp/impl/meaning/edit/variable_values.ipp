@@ -17,7 +17,7 @@ TFPP_INLINE VariableValues VariableValues::from(const LiteralView& members) {
     detail::fail(
         {"VariableValues::from: expected an object, but found ", detail::name_of(stored.kind())});
   VariableValues values;
-  for (const ObjectMember& member : ValueReader(stored.node(), {}).members())
+  for (const ObjectMember& member : ValueReader(detail::node_of(stored), {}).members())
     values.set(member.name, member.value);
   return values;
 }

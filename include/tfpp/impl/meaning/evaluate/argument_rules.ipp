@@ -17,7 +17,7 @@ TFPP_INLINE std::optional<Finding> check_count(const EvaluatedValue& value, bool
   const Rule& rule = rules::invalid_count_argument;
   const Converted number = convert(value, EvaluatedType::number());
   if (!number.ok()) return Finding{rules::value_type, number.problem->about("count")};
-  if (!may_be_ephemeral && has_mark(number.value.marks(), EvaluatedMarks::ephemeral)) {
+  if (!may_be_ephemeral && has_mark(marks_of(number.value), EvaluatedMarks::ephemeral)) {
     return Finding{rule,
                    "count must not depend on an ephemeral value, because Terraform stores "
                    "the number of instances."};
@@ -33,13 +33,13 @@ TFPP_INLINE std::optional<Finding> check_count(const EvaluatedValue& value, bool
 
 TFPP_INLINE std::optional<Finding> check_enabled(const EvaluatedValue& value) {
   const Rule& rule = rules::invalid_enabled_argument;
-  if (has_mark(value.marks(), EvaluatedMarks::sensitive)) {
+  if (has_mark(marks_of(value), EvaluatedMarks::sensitive)) {
     return Finding{
         rule,
         "enabled must not depend on a sensitive value, because the plan shows whether the object "
         "exists. If the value is not secret, wrap it in nonsensitive()."};
   }
-  if (has_mark(value.marks(), EvaluatedMarks::ephemeral)) {
+  if (has_mark(marks_of(value), EvaluatedMarks::ephemeral)) {
     return Finding{rule,
                    "enabled must not depend on an ephemeral value, because the state records "
                    "whether the object exists."};
@@ -55,19 +55,19 @@ TFPP_INLINE std::optional<Finding> check_for_each(const EvaluatedValue& value) {
   const Rule& rule = rules::invalid_for_each_argument;
   const Rule& set_rule = rules::invalid_for_each_set;
   const std::string expected = "; it must be a map, an object or a set of strings.";
-  if (has_mark(value.marks(), EvaluatedMarks::sensitive)) {
+  if (has_mark(marks_of(value), EvaluatedMarks::sensitive)) {
     return Finding{
         rule,
         "for_each must not depend on a sensitive value, because its keys appear in instance "
         "addresses. If the value is not secret, wrap it in nonsensitive()."};
   }
-  if (has_mark(value.marks(), EvaluatedMarks::ephemeral)) {
+  if (has_mark(marks_of(value), EvaluatedMarks::ephemeral)) {
     return Finding{rule,
                    "for_each must not depend on an ephemeral value, because Terraform stores "
                    "its keys in instance addresses."};
   }
   if (value.is_null()) return Finding{rule, joined({"for_each is null", expected})};
-  if (value.type().is_dynamic() || !value.has_known_kind()) return std::nullopt;
+  if (value.type().is_dynamic() || !Access::has_known_kind(value)) return std::nullopt;
   const std::string is_of_type =
       joined({"for_each is ", with_article(value.type().name()), expected});
   if (value.kind() != map && value.kind() != set && value.kind() != object) {
@@ -86,7 +86,7 @@ TFPP_INLINE std::optional<Finding> check_for_each(const EvaluatedValue& value) {
 TFPP_INLINE std::optional<Finding> check_import_for_each(const EvaluatedValue& value) {
   const Rule& rule = rules::invalid_for_each_argument;
   if (!value.is_wholly_known() || value.is_null()) return std::nullopt;
-  if (has_mark(value.marks(), EvaluatedMarks::ephemeral)) {
+  if (has_mark(marks_of(value), EvaluatedMarks::ephemeral)) {
     return Finding{rule,
                    "for_each must not depend on an ephemeral value, because Terraform stores "
                    "the imported objects."};
@@ -128,13 +128,11 @@ TFPP_INLINE std::optional<Finding> check_import_id(const EvaluatedValue& value, 
 
 TFPP_INLINE std::optional<Finding> check_remote_state(std::string_view name,
                                                       const EvaluatedValue& value) {
-  if (name != grammar::remote_state_config && name != grammar::remote_state_defaults)
-    return std::nullopt;
+  if (name != remote_state_settings && name != remote_state_defaults) return std::nullopt;
   if (value.type().is_dynamic() || grammar::has_keys(value.kind())) return std::nullopt;
   return Finding{
       rules::remote_state,
-      name == grammar::remote_state_config ? "Invalid backend configuration"
-                                           : "Invalid default values",
+      name == remote_state_settings ? "Invalid backend configuration" : "Invalid default values",
       joined({name, " must be an object, but it is ", with_article(value.type().name()), "."})};
 }
 

@@ -182,8 +182,8 @@ class CallEvaluator {
         return std::move(outcome.value);
       if (is_sure && evaluator_.scope().keeps_text_parts() && !outcome.value.is_known())
         return with_parts_of(outcome.value);
-      return EvaluatedValue().with_marks(
-          TreeEvaluator::lasting_marks(argument.node, outcome.value));
+      return with_marks(EvaluatedValue(),
+                        TreeEvaluator::lasting_marks(argument.node, outcome.value));
     }
     if (evaluator_.budget().is_exhausted()) return {};
     evaluator_.report(evaluator_.places().inner(node_), rules::function_error,
@@ -213,12 +213,13 @@ class CallEvaluator {
     if (failed || !wanted || !evaluator_.budget().spend(given.weight())) return {};
     // Terraform does not look at an unknown value.
     if (!given.is_known())
-      return EvaluatedValue::unknown(wanted->type().without_optional()).with_marks(given.marks());
+      return with_marks(EvaluatedValue::unknown(wanted->type().without_optional()),
+                        marks_of(given));
     const Converted result = wanted->convert(given, evaluator_.budget());
     if (result.has_unread_number) note_unread_number(evaluator_.scope());
-    if (result.ok()) return result.value.deeply_unmarked().with_marks(given.deep_marks());
+    if (result.ok()) return with_marks(deeply_unmarked(result.value), deep_marks_of(given));
     const Converted hidden =
-        wanted->convert(given.with_marks(EvaluatedMarks::sensitive), evaluator_.budget());
+        wanted->convert(with_marks(given, EvaluatedMarks::sensitive), evaluator_.budget());
     if (hidden.ok()) return {};
     fail_argument(arguments_.front(), signature.parameter(0),
                   evaluator_.worded({result.problem->text(), hidden.problem->text()}));
@@ -233,7 +234,7 @@ class CallEvaluator {
     if (!parsed.ok()) return std::nullopt;
     std::vector<SyntaxProblem> errors;
     TypeCheck(parsed.tree(), source, errors).check();
-    if (errors.empty() && !type.has(enclosed) && !is_legacy_type(type))
+    if (errors.empty() && !Access::has(type, enclosed) && !is_legacy_type(type))
       return TypeConstraint(parsed.tree().root(), source);
     EvaluationProblem& problem = evaluator_.report(
         type, rules::invalid_type,
@@ -249,7 +250,7 @@ class CallEvaluator {
         evaluator_.scope().product() != grammar::Product::terraform)
       return true;
     const SyntaxNode first = *node_.begin();
-    if (first.kind() == SyntaxKind::reference && !first.has(enclosed)) return true;
+    if (first.kind() == SyntaxKind::reference && !Access::has(first, enclosed)) return true;
     evaluator_.report(
         evaluator_.places().start(first), rules::invalid_function_argument,
         "The template must be a plain reference, such as local.template. Move it to a local "
@@ -292,7 +293,7 @@ class CallEvaluator {
         !evaluator_.budget().spend(cost::member * all.size()))
       return false;
     for (const EvaluatedValue& element : all.elements())
-      arguments_.push_back({last, element.with_marks(all.marks())});
+      arguments_.push_back({last, with_marks(element, marks_of(all))});
     return true;
   }
 
@@ -376,14 +377,14 @@ class CallEvaluator {
         !has_valid_rest(signature, traits, behavior, values))
       return {};
     if (has_dynamic && !traits.takes_unknown_type)
-      return with_known_parts(signature, with_origin(EvaluatedValue().with_marks(marks), values),
+      return with_known_parts(signature, with_origin(with_marks(EvaluatedValue(), marks), values),
                               values);
     if (grammar::has_word("jsondecode yamldecode", signature.name) &&
-        values[0].text_parts() != nullptr && evaluator_.scope().is_deployed()) {
+        Access::text_parts(values[0]) != nullptr && evaluator_.scope().is_deployed()) {
       const auto decode = [&](const EvaluatedValue& text) {
         return run(signature.name, traits, behavior, {text}, marks).value;
       };
-      return PartialDecoder(*values[0].text_parts()).run(decode).with_marks(marks);
+      return with_marks(PartialDecoder(*Access::text_parts(values[0])).run(decode), marks);
     }
     functions::CallResult result = run(signature.name, traits, behavior, values, marks);
     if (result.problem) return fail_call(signature, *result.problem);
@@ -394,7 +395,7 @@ class CallEvaluator {
       evaluator_.scope().leaves_unknown(signature.name);
     result.value = result.value
                        ? with_origin(*std::move(result.value), values)
-                       : EvaluatedValue::unknown(type_of_text(signature.result)).with_marks(marks);
+                       : with_marks(EvaluatedValue::unknown(type_of_text(signature.result)), marks);
     if (result.value->is_known() || traits.may_be_null) return std::move(*result.value);
     return with_known_parts(signature, result.value->never_null(), values);
   }
@@ -419,7 +420,7 @@ class CallEvaluator {
                     lacks_types_for_terraform(one);
       if (!has_untyped) break;
     }
-    if (has_untyped) result.set_origin(origin_without_type);
+    if (has_untyped) Access::set_origin(result, origin_without_type);
     return result;
   }
 
@@ -464,13 +465,13 @@ class CallEvaluator {
     if (decides(behavior.value)) return result;
     if (!functions::are_wholly_known(call) || !decides(behavior.compute)) decides(behavior.rule);
     if (!result.value || marks == EvaluatedMarks::none) return result;
-    const EvaluatedMarks own = result.value->deep_marks();
+    const EvaluatedMarks own = deep_marks_of(*result.value);
     if (traits.marks == InheritedMarks::all && own != EvaluatedMarks::none) {
       if (!evaluator_.budget().spend(result.value->weight())) return {};
       marks = marks | own;
-      result.value = result.value->deeply_unmarked();
+      result.value = deeply_unmarked(*result.value);
     }
-    result.value = result.value->with_marks(marks);
+    result.value = with_marks(*result.value, marks);
     return result;
   }
 
@@ -480,7 +481,7 @@ class CallEvaluator {
     if (which == InheritedMarks::none) return marks;
     for (std::size_t i = which == InheritedMarks::rest ? 1 : 0; i < values.size(); ++i) {
       if (which == InheritedMarks::known && !values[i].is_known()) return EvaluatedMarks::none;
-      marks = marks | values[i].deep_marks();
+      marks = marks | deep_marks_of(values[i]);
     }
     return marks;
   }

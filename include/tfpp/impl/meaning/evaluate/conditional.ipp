@@ -57,22 +57,22 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::conditional(const SyntaxNode& node) {
                    ". Convert one of them."}));
     return {};
   }
-  const EvaluatedMarks branch_marks = yes.value.marks() | no.value.marks();
+  const EvaluatedMarks branch_marks = marks_of(yes.value) | marks_of(no.value);
   // Terraform may stop here with an error.
   if (common.is_open)
-    return EvaluatedValue().with_marks(branch_marks | attempt(condition).value.marks());
+    return with_marks(EvaluatedValue(), branch_marks | marks_of(attempt(condition).value));
   const EvaluatedValue choice = value(condition);
   if (choice.is_null()) {
     report(condition, rules::null_condition, "The condition is null; it must be true or false.");
     return EvaluatedValue::unknown(common.type);
   }
-  const EvaluatedMarks marks = choice.marks() | branch_marks;
+  const EvaluatedMarks marks = marks_of(choice) | branch_marks;
   if (!choice.is_known()) {
     if (scope_.terraform_knows(choice))
       for (const Outcome* branch : {&yes, &no}) warn_of_slips(branch->problems);
     // Terraform may know a value that tfpp does not compute, and stop here with an error.
     if (!converted(choice, EvaluatedType::boolean()).ok())
-      return EvaluatedValue().with_marks(marks);
+      return with_marks(EvaluatedValue(), marks);
     const auto has_type_of_terraform = [&](const Outcome& branch) {
       return (branch.failed() && scope_.is_validation()) || lacks_types_for_terraform(branch.value);
     };
@@ -80,22 +80,23 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::conditional(const SyntaxNode& node) {
     if (common.type.has_dynamic() && budget_.spend(yes.value.weight() + no.value.weight()) &&
         !(yes.value.has_known_type() && no.value.has_known_type()) && has_type_of_terraform(yes) &&
         has_type_of_terraform(no))
-      result.set_origin(origin_without_type);
+      Access::set_origin(result, origin_without_type);
     budget_.spend(cost::element * result.size());
-    return result.with_marks(marks);
+    return with_marks(result, marks);
   }
   Converted converted_choice = converted(choice, EvaluatedType::boolean());
   if (!converted_choice.ok()) {
     report(condition, rules::condition_type, converted_choice.problem->about("The condition"));
     return EvaluatedValue::unknown(common.type);
   }
-  if (!converted_choice.value.is_known()) return EvaluatedValue().with_marks(marks);
+  if (!converted_choice.value.is_known()) return with_marks(EvaluatedValue(), marks);
   const bool is_yes = converted_choice.value.as_bool();
   const Outcome& chosen = is_yes ? yes : no;
   report(chosen.problems);
-  return chosen_result(is_yes ? if_so : if_not, is_yes ? "The first result" : "The second result",
-                       chosen, is_yes ? no : yes, common)
-      .with_marks(marks);
+  return with_marks(
+      chosen_result(is_yes ? if_so : if_not, is_yes ? "The first result" : "The second result",
+                    chosen, is_yes ? no : yes, common),
+      marks);
 }
 
 TFPP_INLINE TreeEvaluator::CommonType TreeEvaluator::common_type(const Outcome& yes_outcome,
@@ -103,7 +104,7 @@ TFPP_INLINE TreeEvaluator::CommonType TreeEvaluator::common_type(const Outcome& 
   const EvaluatedValue& yes = yes_outcome.value;
   const EvaluatedValue& no = no_outcome.value;
   const auto is_bare_null = [](const EvaluatedValue& value) {
-    return value.is_null() && value.type().is_dynamic() && value.marks() == EvaluatedMarks::none;
+    return value.is_null() && value.type().is_dynamic() && marks_of(value) == EvaluatedMarks::none;
   };
   if (is_bare_null(yes)) return {no.type()};
   if (is_bare_null(no)) return {yes.type()};

@@ -43,14 +43,14 @@ class Converter {
     if (value.type() == type.without_optional()) return {value, {}};
     if (!rules_.converts(value.type(), type)) {
       return {EvaluatedValue::unknown(),
-              ConversionProblem{mismatch(rules_, value.type(), type, value_.deep_marks()), {}}};
+              ConversionProblem{mismatch(rules_, value.type(), type, deep_marks_of(value_)), {}}};
     }
     std::optional<EvaluatedValue> result = apply(value, type);
     // An unknown part may determine the type of the other parts.
     const bool may_change = value.is_known() && !is_settled_ && type.has_dynamic();
     if (may_change && result) result = OpenTypes(*result, budget_).add(value, type).certain_part();
     if (rules_.is_guess() || (may_change && !result) || budget_.is_exhausted())
-      return {EvaluatedValue::unknown().with_marks(value.deep_marks()), {}};
+      return {with_marks(EvaluatedValue::unknown(), deep_marks_of(value)), {}};
     if (!result) return {EvaluatedValue::unknown(), std::move(problem_)};
     return {std::move(*result), {}, has_unread_number_};
   }
@@ -78,14 +78,14 @@ class Converter {
       if (out.kind() == EvaluatedKind::set && size->low > 1) size->low = 1;
       out = out.within(*size);
     }
-    out.set_origin(value.origin());
+    Access::set_origin(out, Access::origin(value));
     return value.is_never_null() ? out.never_null() : out;
   }
 
   /// Terraform drops the marks of a null part, except in a tuple, a map, or a list made from a
   /// tuple.
   static EvaluatedValue as_part(const EvaluatedValue& part) {
-    return part.is_null() ? part.unmarked() : part;
+    return part.is_null() ? unmarked(part) : part;
   }
 
   /// @pre The value's type is convertible to `type`.
@@ -101,7 +101,7 @@ class Converter {
       EvaluatedType exact = rules_.replace_dynamic(value.type(), type.without_optional());
       EvaluatedValue out = value.is_null() ? EvaluatedValue::null(std::move(exact))
                                            : unknown_like(value, std::move(exact));
-      return out.with_marks(value.marks());
+      return with_marks(out, marks_of(value));
     }
     std::optional<EvaluatedValue> out;
     if (type.is_primitive()) {
@@ -115,7 +115,7 @@ class Converter {
     } else {
       out = to_sequence(value, type);
     }
-    if (out) out = out->with_marks(value.marks());
+    if (out) out = with_marks(*out, marks_of(value));
     return out;
   }
 
@@ -123,7 +123,7 @@ class Converter {
   /// so it may not fit their siblings.
   std::optional<EvaluatedValue> to_element(const EvaluatedValue& value, const EvaluatedType& type) {
     if (!rules_.converts(value.type(), type))
-      return fail(mismatch(rules_, value.type(), type, value_.deep_marks()));
+      return fail(mismatch(rules_, value.type(), type, deep_marks_of(value_)));
     return apply(value, type);
   }
 
@@ -137,7 +137,7 @@ class Converter {
     }
     const std::string& text = value.as_string();
     if (type.is(number)) {
-      if (!grammar::converts_to_number(text))
+      if (!converts_to_number(text))
         return fail("expected a number, but this string is not numeric");
       const std::optional<EvaluatedNumber> parsed = EvaluatedNumber::parse(text);
       budget_.spend(text.size() / 16 + (parsed ? Numbers::cost(*parsed) : 0));
@@ -145,8 +145,8 @@ class Converter {
       has_unread_number_ = true;
       return EvaluatedValue::unknown(EvaluatedType::number());
     }
-    if (grammar::converts_to_true(text)) return EvaluatedValue::boolean(true);
-    if (grammar::converts_to_false(text)) return EvaluatedValue::boolean(false);
+    if (converts_to_true(text)) return EvaluatedValue::boolean(true);
+    if (converts_to_false(text)) return EvaluatedValue::boolean(false);
     std::string lower;
     for (const char c : text.substr(0, 8))
       lower += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
@@ -290,8 +290,9 @@ class Converter {
       if (type.is_dynamic()) type = value.type();
     for (EvaluatedValue& value : values) {
       if (value.type().is_dynamic() && (value.is_null() || is_settled_))
-        value = (value.is_null() ? EvaluatedValue::null(type) : EvaluatedValue::unknown(type))
-                    .with_marks(value.marks());
+        value = with_marks(
+            (value.is_null() ? EvaluatedValue::null(type) : EvaluatedValue::unknown(type)),
+            marks_of(value));
     }
   }
 
@@ -305,10 +306,10 @@ class Converter {
     return joined({"[", std::to_string(index), "]"});
   }
   [[nodiscard]] std::string key_step(std::string_view key) const {
-    return joined({"[", shown_text(key, value_.deep_marks()), "]"});
+    return joined({"[", shown_text(key, deep_marks_of(value_)), "]"});
   }
   [[nodiscard]] bool is_secret() const noexcept {
-    return value_.deep_marks() != EvaluatedMarks::none;
+    return deep_marks_of(value_) != EvaluatedMarks::none;
   }
 
   const EvaluatedValue& value_;
@@ -321,9 +322,9 @@ class Converter {
 
 TFPP_INLINE bool lacks_types_for_terraform(const EvaluatedValue& value) {
   if (value.has_known_type()) return true;
-  if (!value.is_known()) return value.origin() == origin_without_type;
+  if (!value.is_known()) return Access::origin(value) == origin_without_type;
   // A collection comes from an earlier conversion, which may have guessed.
-  return !value.type().is_collection() && value.has_known_kind() &&
+  return !value.type().is_collection() && Access::has_known_kind(value) &&
          std::ranges::all_of(value.elements(), lacks_types_for_terraform);
 }
 

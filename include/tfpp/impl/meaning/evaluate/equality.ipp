@@ -32,7 +32,7 @@ inline bool may_be_same(const EvaluatedType& a, const EvaluatedType& b) {
 /// Returns false if what is known about `open` rules out that it equals the known `value`.
 inline bool may_turn_out_as(const EvaluatedValue& open, const EvaluatedValue& value) {
   if (value.is_null()) return !open.is_never_null();
-  if (!value.has_known_kind()) return true;
+  if (!Access::has_known_kind(value)) return true;
   if (open.has_known_type() && value.has_known_type() ? open.type() != value.type()
                                                       : !may_be_same(open.type(), value.type()))
     return false;
@@ -81,7 +81,8 @@ TFPP_INLINE std::optional<bool> equal(const EvaluatedValue& a, const EvaluatedVa
   }
   if (a.is_null() || b.is_null()) return a.is_null() && b.is_null();
   if (!a.has_known_type() || !b.has_known_type()) {
-    if (!a.has_known_kind() || !b.has_known_kind() || detail::may_be_same(a.type(), b.type()))
+    if (!detail::Access::has_known_kind(a) || !detail::Access::has_known_kind(b) ||
+        detail::may_be_same(a.type(), b.type()))
       return std::nullopt;
     return false;
   }

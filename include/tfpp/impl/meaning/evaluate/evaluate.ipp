@@ -14,9 +14,20 @@ TFPP_INLINE EvaluatedValue detail::evaluate_call(TreeEvaluator& evaluator, const
   return CallEvaluator(evaluator, call).evaluate();
 }
 
+TFPP_INLINE Evaluated detail::evaluate(const SyntaxTree& tree, std::string_view source,
+                                       EvaluationHooks& scope, EvaluationBudget& budget) {
+  return TreeEvaluator(source, scope, budget, evaluate_call).evaluate(tree.root());
+}
+
+TFPP_INLINE Evaluated detail::evaluate(const SyntaxTree& tree, std::string_view source,
+                                       EvaluationHooks& scope) {
+  EvaluationBudget budget;
+  return evaluate(tree, source, scope, budget);
+}
+
 TFPP_INLINE Evaluated evaluate(const SyntaxTree& tree, std::string_view source,
                                EvaluationScope& scope, EvaluationBudget& budget) {
-  return detail::TreeEvaluator(source, scope, budget, detail::evaluate_call).evaluate(tree.root());
+  return detail::evaluate(tree, source, scope, budget);
 }
 
 TFPP_INLINE Evaluated evaluate(const SyntaxTree& tree, std::string_view source,

@@ -17,7 +17,7 @@ namespace tfpp::detail {
 
 /// Evaluates a syntax tree as Terraform does.
 ///
-/// In: a tree, and an `EvaluationScope` that resolves its references.
+/// In: a tree, and an `EvaluationHooks` that resolves its references.
 /// Out: a known, null or unknown value of some type, and the errors that Terraform would report.
 ///
 /// The evaluator knows nothing about modules, files or line numbers. When it cannot be sure of
@@ -38,7 +38,7 @@ class TreeEvaluator {
   /// @param source the text that the tree was parsed from
   /// @param evaluate_call null leaves the results of all functions unknown, which halves the time
   /// to compile the evaluator
-  TreeEvaluator(std::string_view source, EvaluationScope& scope, EvaluationBudget& budget,
+  TreeEvaluator(std::string_view source, EvaluationHooks& scope, EvaluationBudget& budget,
                 EvaluateCall evaluate_call = nullptr) noexcept
       : scope_(scope),
         budget_(budget),
@@ -52,13 +52,13 @@ class TreeEvaluator {
 
   /// Evaluates another text, such as a template that a function renders, with the same budget.
   Evaluated evaluate_nested(const SyntaxTree& tree, std::string_view source,
-                            EvaluationScope& scope) {
+                            EvaluationHooks& scope) {
     TreeEvaluator nested(source, scope, budget_, evaluate_call_);
     nested.checks_versions_ = true;
     return nested.evaluate(tree.root());
   }
 
-  [[nodiscard]] EvaluationScope& scope() const noexcept { return scope_; }
+  [[nodiscard]] EvaluationHooks& scope() const noexcept { return scope_; }
   [[nodiscard]] EvaluationBudget& budget() const noexcept { return budget_; }
   [[nodiscard]] const SyntaxPlaces& places() const noexcept { return places_; }
   /// Returns true inside `try`, `can` and rendered templates. Elsewhere, a rule of `check` reports
@@ -209,7 +209,7 @@ class TreeEvaluator {
   EvaluatedValue template_text(const SyntaxNode& node);
   EvaluatedValue template_loop(const SyntaxNode& node);
 
-  EvaluationScope& scope_;
+  EvaluationHooks& scope_;
   EvaluationBudget& budget_;
   EvaluateCall evaluate_call_;
   SyntaxPlaces places_;

@@ -27,20 +27,20 @@ TFPP_INLINE Evaluated TreeEvaluator::evaluate(const SyntaxNode& root) {
 TFPP_INLINE EvaluatedValue TreeEvaluator::value(const SyntaxNode& node) {
   if (child_outcome_ != nullptr && depth_ != 0) [[unlikely]]
     return given_value(node);
-  if (lacks_stack(depth_, StackRoom::for_value)) budget_.stop_for_stack();
+  if (lacks_stack(depth_, StackRoom::for_value)) Access::stop_for_stack(budget_);
   if (depth_ == max_depth || !budget_.spend()) return {};
   const std::size_t untyped = untyped_results_;
   ++depth_;
   EvaluatedValue result = evaluated(node);
   --depth_;
-  if (!result.is_known() && result.known_content() == nullptr) ++open_results_;
+  if (!result.is_known() && Access::known_content(result) == nullptr) ++open_results_;
   if (!result.has_known_type()) ++untyped_results_;
   // These convert elements, which fails if an unknown one turns out to have another type.
   const bool converts = node.kind() == SyntaxKind::call || node.kind() == SyntaxKind::conditional;
   if (converts && untyped_results_ != untyped && result.is_known() && !result.is_wholly_known())
     ++open_results_;
   if (node.kind() != SyntaxKind::reference && !is_affordable(result)) return {};
-  if (result.has_content() && result.deep_marks() != EvaluatedMarks::none) has_secret_ = true;
+  if (result.has_content() && deep_marks_of(result) != EvaluatedMarks::none) has_secret_ = true;
   return result;
 }
 
@@ -58,7 +58,7 @@ TFPP_INLINE EvaluatedMarks TreeEvaluator::lasting_marks(const SyntaxNode& node,
                                                         const EvaluatedValue& its_value) noexcept {
   const bool is_variable = node.kind() == SyntaxKind::reference && node.text() == "var" &&
                            !node.empty() && ++node.begin() == node.end();
-  return is_variable ? its_value.marks() : EvaluatedMarks::none;
+  return is_variable ? marks_of(its_value) : EvaluatedMarks::none;
 }
 
 TFPP_INLINE EvaluatedValue TreeEvaluator::value(const SyntaxNode& node, bool& failed) {
@@ -136,9 +136,9 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::object(const SyntaxNode& node) {
       is_known = false;
       continue;
     }
-    marks = marks | key.marks();
+    marks = marks | marks_of(key);
     lasting = lasting | lasting_marks(key_node, key);
-    const Converted name = converted(key.unmarked(), EvaluatedType::string());
+    const Converted name = converted(unmarked(key), EvaluatedType::string());
     if (!name.ok()) report(key_node, rules::key_type, name.problem->about("The key"));
     if (name.ok() && name.value.is_known() &&
         budget_.spend(cost::element + cost::of_text(name.value.as_string()))) {
@@ -147,8 +147,8 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::object(const SyntaxNode& node) {
       is_known = false;
     }
   }
-  if (!is_known || !budget_.spend(cost::collection)) return EvaluatedValue().with_marks(lasting);
-  return EvaluatedValue::object(std::move(members)).with_marks(marks);
+  if (!is_known || !budget_.spend(cost::collection)) return with_marks(EvaluatedValue(), lasting);
+  return with_marks(EvaluatedValue::object(std::move(members)), marks);
 }
 
 TFPP_INLINE TreeEvaluator::Outcome TreeEvaluator::attempt(const SyntaxNode& node) {
@@ -224,7 +224,7 @@ TFPP_INLINE Converted TreeEvaluator::converted(const EvaluatedValue& value,
   if (result.has_unread_number) note_unread_number(scope_);
   if (result.ok()) return result;
   // The converter words its message by the marks of the value.
-  Converted hidden = convert(value.with_marks(EvaluatedMarks::sensitive), type, budget_);
+  Converted hidden = convert(with_marks(value, EvaluatedMarks::sensitive), type, budget_);
   if (has_secret_ || hidden.ok()) return hidden;
   worded({result.problem->text(), hidden.problem->text()});
   return result;

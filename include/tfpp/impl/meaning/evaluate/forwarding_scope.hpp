@@ -12,9 +12,9 @@ namespace tfpp::detail {
 
 /// Leaves the questions about a module and its files to another scope. A derived class resolves
 /// some references itself.
-class ForwardingScope : public EvaluationScope {
+class ForwardingScope : public EvaluationHooks {
  public:
-  explicit ForwardingScope(EvaluationScope& outer) : outer_(outer) {}
+  explicit ForwardingScope(EvaluationHooks& outer) : outer_(outer) {}
 
   ReferencedValue value_of(const SyntaxNode& reference) override {
     return outer_.value_of(reference);
@@ -48,7 +48,7 @@ class ForwardingScope : public EvaluationScope {
   }
 
  private:
-  EvaluationScope& outer_;
+  EvaluationHooks& outer_;
 };
 
 }  // namespace tfpp::detail

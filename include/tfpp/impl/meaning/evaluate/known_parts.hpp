@@ -21,11 +21,13 @@ namespace tfpp::detail {
 /// knows about it.
 inline EvaluatedValue with_parts_of(const EvaluatedValue& text) {
   const EvaluatedValue bare =
-      EvaluatedValue::unknown(EvaluatedType::string()).with_marks(text.marks());
-  EvaluatedValue out = text.json_content() != nullptr ? bare.with_json_content(*text.json_content())
-                       : text.text_parts() != nullptr ? bare.with_text_parts(*text.text_parts())
-                                                      : bare;
-  out.set_origin(text.origin());
+      with_marks(EvaluatedValue::unknown(EvaluatedType::string()), marks_of(text));
+  EvaluatedValue out = Access::json_content(text) != nullptr
+                           ? Access::with_json_content(bare, *Access::json_content(text))
+                       : Access::text_parts(text) != nullptr
+                           ? Access::with_text_parts(bare, *Access::text_parts(text))
+                           : bare;
+  Access::set_origin(out, Access::origin(text));
   return out;
 }
 
@@ -34,9 +36,9 @@ inline bool has_known_text(const EvaluatedValue& text) {
   const auto has_text = [](const EvaluatedValue& part) {
     return part.has_content() && !part.as_string().empty();
   };
-  return text.json_content() != nullptr ||
-         (text.text_parts() != nullptr &&
-          std::ranges::any_of(text.text_parts()->elements(), has_text));
+  return Access::json_content(text) != nullptr ||
+         (Access::text_parts(text) != nullptr &&
+          std::ranges::any_of(Access::text_parts(text)->elements(), has_text));
 }
 
 /// Returns the elements that the result of `concat` certainly has.
@@ -45,7 +47,7 @@ inline std::vector<EvaluatedValue> certain_elements(const std::vector<EvaluatedV
   for (const EvaluatedValue& list : lists) {
     const EvaluatedValue* const some = OpenParts::elements_of(list);
     for (const EvaluatedValue& element : (some == nullptr ? list : *some).elements())
-      out.push_back(element.with_marks(list.marks()));
+      out.push_back(with_marks(element, marks_of(list)));
   }
   return out;
 }
@@ -66,8 +68,8 @@ class PartialDecoder {
       const EvaluatedValue& part = parts_.elements()[i];
       text += part.is_known() ? part.as_string() : joined({word, std::to_string(i), "q"});
     }
-    return restored(decode(EvaluatedValue::string(text)).value_or(EvaluatedValue()))
-        .with_marks(parts_.deep_marks());
+    return with_marks(restored(decode(EvaluatedValue::string(text)).value_or(EvaluatedValue())),
+                      deep_marks_of(parts_));
   }
 
  private:

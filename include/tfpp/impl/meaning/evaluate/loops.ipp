@@ -40,8 +40,8 @@ class LoopEvaluator {
     }
     if (!all.is_known() && evaluator_.scope().terraform_knows(all)) find_slips();
     if (all.type().is_dynamic())
-      return EvaluatedValue().with_marks(TreeEvaluator::lasting_marks(*collection_, all));
-    marks_ = all.marks();
+      return with_marks(EvaluatedValue(), TreeEvaluator::lasting_marks(*collection_, all));
+    marks_ = marks_of(all);
     if (all.type().is_primitive()) {
       evaluator_.report(
           *collection_, rules::not_iterable,
@@ -51,16 +51,16 @@ class LoopEvaluator {
     }
     if (condition_ && !has_sound_condition(all)) return {};
     if (!all.is_known()) find_latent_errors(all.type());
-    if (!all.is_known() || !all.has_known_order()) return EvaluatedValue().with_marks(marks_);
+    if (!all.is_known() || !all.has_known_order()) return with_marks(EvaluatedValue(), marks_);
     for (std::size_t i = 0; i < all.size(); ++i) {
       if (!evaluator_.budget().spend()) return {};
       iterate(names_.size() == 2 ? key_of(all, i) : EvaluatedValue(), all.elements()[i]);
     }
     if (!is_known_ || !evaluator_.budget().spend(cost::collection))
-      return EvaluatedValue().with_marks(marks_);
+      return with_marks(EvaluatedValue(), marks_);
     if (!all.has_known_size() || std::ranges::any_of(all.elements(), OpenParts::has_open_place))
       for (EvaluatedValue& element : elements_) OpenParts::open_place(element);
-    return (key_ ? collected() : EvaluatedValue::tuple(std::move(elements_))).with_marks(marks_);
+    return with_marks((key_ ? collected() : EvaluatedValue::tuple(std::move(elements_))), marks_);
   }
 
  private:
@@ -96,7 +96,7 @@ class LoopEvaluator {
       evaluator_.report(*condition_, rules::null_for_condition, std::string(null_condition));
       return false;
     }
-    if (!all.is_known()) marks_ = marks_ | condition.marks();
+    if (!all.is_known()) marks_ = marks_ | marks_of(condition);
     const Converted truth = evaluator_.converted(condition, EvaluatedType::boolean());
     if (!truth.ok()) {
       evaluator_.report(*condition_, rules::invalid_for_condition,
@@ -147,7 +147,7 @@ class LoopEvaluator {
       return is_known_ = false;
     };
     if (condition.is_null()) return fail(null_condition);
-    marks_ = marks_ | condition.marks();
+    marks_ = marks_ | marks_of(condition);
     if (!condition.is_known() && !key_) return is_known_ = false;
     const Converted truth = evaluator_.converted(condition, EvaluatedType::boolean());
     if (!truth.ok()) return fail(truth.problem->about("The condition"));
@@ -163,7 +163,7 @@ class LoopEvaluator {
       return std::nullopt;
     };
     if (key.is_null()) return fail("The key is null; it must be a string.");
-    marks_ = marks_ | key.marks();
+    marks_ = marks_ | marks_of(key);
     if (key.is_known()) {
       const Converted name = evaluator_.converted(key, EvaluatedType::string());
       if (!name.ok()) return fail(name.problem->about("The key"));

@@ -30,7 +30,7 @@ TFPP_INLINE void EvaluatedNumber::release() const noexcept {
 }
 
 TFPP_INLINE std::optional<EvaluatedNumber> EvaluatedNumber::parse(std::string_view text) {
-  if (!grammar::converts_to_number(text)) return std::nullopt;
+  if (!detail::converts_to_number(text)) return std::nullopt;
   const bool has_minus = text.starts_with('-');
   if (has_minus || text.starts_with('+')) text.remove_prefix(1);
   if (text.back() == 'f') return detail::Numbers::infinity(has_minus, Small::parsed_bits);

@@ -11,12 +11,12 @@
 namespace tfpp::detail {
 
 /// Tells the scope if a numeric text may have given no number only for lack of the library.
-inline void note_unread_number(EvaluationScope& scope) {
+inline void note_unread_number(EvaluationHooks& scope) {
   if (!Numbers::has_library()) scope.lacks_library("a long number");
 }
 
 /// Evaluates a number literal of either syntax.
-inline EvaluatedValue number_literal(std::string_view text, EvaluationScope& scope,
+inline EvaluatedValue number_literal(std::string_view text, EvaluationHooks& scope,
                                      EvaluationBudget& budget) {
   const std::optional<EvaluatedNumber> number = EvaluatedNumber::parse(text);
   budget.spend(text.size() / 16 + (number ? Numbers::cost(*number) : 0));

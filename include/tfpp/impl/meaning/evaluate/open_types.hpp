@@ -85,7 +85,7 @@ class OpenTypes {
     if (!value.is_known() && value.type() == type) return value;
     if (!value.is_known() || value.type().is_primitive() || may_move ||
         !budget_.spend(value.kind() == EvaluatedKind::set ? value.weight() : value.size()))
-      return EvaluatedValue::unknown(type).with_marks(value.marks());
+      return with_marks(EvaluatedValue::unknown(type), marks_of(value));
     std::vector<EvaluatedValue> parts;
     parts.reserve(value.size());
     for (std::size_t i = 0; i < value.size(); ++i)
@@ -96,7 +96,7 @@ class OpenTypes {
                      std::move(parts));
     }
     const EvaluatedValue structure = rebuilt(value, {}, std::move(parts));
-    return type.is_dynamic() ? structure.with_open_kind() : structure;
+    return type.is_dynamic() ? Access::with_open_kind(structure) : structure;
   }
 
   static EvaluatedType part_type(const EvaluatedType& type, std::size_t index) {

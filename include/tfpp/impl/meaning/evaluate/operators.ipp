@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/meaning/evaluate/arithmetic.hpp>
 #include <tfpp/impl/meaning/evaluate/evaluator.hpp>
 #include <tfpp/impl/meaning/evaluate/number_operations.hpp>
 
@@ -29,7 +30,7 @@ inline EvaluatedValue unknown_result(SyntaxOperator op) {
 
 inline EvaluatedValue negation(SyntaxOperator op, const EvaluatedValue& operand) {
   if (op == SyntaxOperator::logical_not) return EvaluatedValue::boolean(!operand.as_bool());
-  const std::optional<EvaluatedNumber> opposite = operand.as_number().negated();
+  const std::optional<EvaluatedNumber> opposite = negated(operand.as_number());
   return opposite ? EvaluatedValue::number(*opposite) : unknown_result(op);
 }
 
@@ -77,7 +78,7 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::unary(const SyntaxNode& node) {
   if (input.value.is_null()) return fail_null_operand(node);
   // Terraform drops the marks of an unknown operand.
   if (!input.value.is_known()) return unknown_result(node.op());
-  return negation(node.op(), input.value).with_marks(input.value.deep_marks());
+  return with_marks(negation(node.op(), input.value), deep_marks_of(input.value));
 }
 
 TFPP_INLINE EvaluatedValue TreeEvaluator::binary(const SyntaxNode& node) {
@@ -105,11 +106,12 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::binary(const SyntaxNode& node) {
       is_equality || convert_operand(right, "The right operand", node.op(), b);
   if (left_failed || right_failed || !is_left_fit || !is_right_fit)
     return EvaluatedValue::unknown(type);
-  const EvaluatedMarks marks = a.deep_marks() | b.deep_marks();
-  if (is_equality) return equality(node.op(), a, b).with_marks(marks);
+  const EvaluatedMarks marks = deep_marks_of(a) | deep_marks_of(b);
+  if (is_equality) return with_marks(equality(node.op(), a, b), marks);
   if (a.is_null() || b.is_null()) return fail_null_operand(node);
-  return (type.is(EvaluatedKind::number) ? arithmetic(node, a, b) : comparison(node.op(), a, b))
-      .with_marks(marks);
+  return with_marks(
+      (type.is(EvaluatedKind::number) ? arithmetic(node, a, b) : comparison(node.op(), a, b)),
+      marks);
 }
 
 /// Returns the result of `&&` or `||` if one operand makes the other irrelevant. Either
@@ -127,12 +129,12 @@ TFPP_INLINE std::optional<EvaluatedValue> TreeEvaluator::short_circuit(SyntaxOpe
     if (one.failed() || !truth.is_known()) return false;
     return (!truth.is_null() && truth.as_bool()) == decisive;
   };
-  const EvaluatedMarks marks = a.value.marks() | b.value.marks();
+  const EvaluatedMarks marks = marks_of(a.value) | marks_of(b.value);
   if (decides(left, a.value) || decides(right, b.value))
-    return EvaluatedValue::boolean(decisive).with_marks(marks);
+    return with_marks(EvaluatedValue::boolean(decisive), marks);
   const bool is_left_open = !left.failed() && !a.value.is_known();
   const bool is_right_open = !left.failed() && !right.failed() && !b.value.is_known();
-  if (is_left_open || is_right_open) return unknown_result(op).with_marks(marks);
+  if (is_left_open || is_right_open) return with_marks(unknown_result(op), marks);
   return std::nullopt;
 }
 

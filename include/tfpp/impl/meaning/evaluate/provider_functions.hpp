@@ -52,7 +52,7 @@ class ProviderFunctions {
   std::set<std::string> texts_{};
 };
 
-/// The defaults of `EvaluationScope`.
+/// The defaults of `EvaluationHooks`.
 bool has_function(std::optional<grammar::Target> target, std::string_view name);
 bool has_short_circuits(std::optional<grammar::Target> target);
 

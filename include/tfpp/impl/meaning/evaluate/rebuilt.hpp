@@ -28,7 +28,7 @@ inline EvaluatedValue rebuilt(const EvaluatedValue& like, const EvaluatedType& e
     out = like.kind() == EvaluatedKind::map ? EvaluatedValue::map(element, std::move(members))
                                             : EvaluatedValue::object(std::move(members));
   }
-  return out.with_marks(like.marks());
+  return with_marks(out, marks_of(like));
 }
 
 /// Returns the type that all values have, `otherwise` if there are none, or `any` if they differ.

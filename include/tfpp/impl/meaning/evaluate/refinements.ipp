@@ -73,13 +73,13 @@ TFPP_INLINE EvaluatedValue EvaluatedValue::within(Bounds range) const {
 /// Returns the known value that the refinements of an unknown one leave, if there is only one.
 TFPP_INLINE EvaluatedValue EvaluatedValue::settled() const {
   if (!is_never_null_ || low_ == no_bound || low_ != high_) return *this;
-  if (kind() == EvaluatedKind::number) return count(low_).with_marks(marks_);
+  if (kind() == EvaluatedKind::number) return detail::with_marks(count(low_), marks_);
   // The keys of a map are unknown, and so is which elements of a set are equal.
   if (kind() == EvaluatedKind::map ? low_ > 0 : kind() == EvaluatedKind::set && low_ > 1)
     return *this;
   Items parts;
   parts.values.resize(low_, unknown(type_.element()));
-  return with_items(type_, std::move(parts)).with_marks(marks_);
+  return detail::with_marks(with_items(type_, std::move(parts)), marks_);
 }
 
 namespace detail {

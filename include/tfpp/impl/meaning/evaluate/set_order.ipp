@@ -241,21 +241,22 @@ inline PlainArray<std::size_t> set_order(const std::vector<EvaluatedValue>& valu
 
 TFPP_INLINE EvaluatedValue EvaluatedValue::set(EvaluatedType element,
                                                std::vector<EvaluatedValue> elements) {
-  EvaluatedMarks marks = EvaluatedMarks::none;
+  detail::EvaluatedMarks marks = detail::EvaluatedMarks::none;
   std::size_t total = 0;
   bool are_alike = true;
   for (const EvaluatedValue& value : elements) {
-    marks = marks | value.deep_marks();
+    marks = marks | detail::deep_marks_of(value);
     total += total > max_weight ? 0 : value.own_weight();
     are_alike = are_alike && (!element.has_dynamic() || value.type() == element);
   }
   EvaluatedType type = EvaluatedType::set(std::move(element));
   // The order of mixed elements depends on the type that they will all have.
-  if (total > max_weight || !are_alike) return unknown(std::move(type)).with_marks(marks);
+  if (total > max_weight || !are_alike) return detail::with_marks(unknown(std::move(type)), marks);
   const std::vector<std::size_t> firsts = detail::first_equals(elements, detail::Zeros::differ);
   std::vector<EvaluatedValue> known;
   for (std::size_t i = 0; i < elements.size(); ++i) {
-    if (firsts[i] == i && elements[i].has_content()) known.push_back(elements[i].deeply_unmarked());
+    if (firsts[i] == i && elements[i].has_content())
+      known.push_back(detail::deeply_unmarked(elements[i]));
   }
   Items items;
   for (const std::size_t i :
@@ -264,9 +265,9 @@ TFPP_INLINE EvaluatedValue EvaluatedValue::set(EvaluatedType element,
   for (const State last : {State::unknown, State::null}) {
     for (std::size_t i = 0; i < elements.size(); ++i)
       if (firsts[i] == i && elements[i].state_ == last)
-        items.values.push_back(elements[i].unmarked());
+        items.values.push_back(detail::unmarked(elements[i]));
   }
-  return with_items(std::move(type), std::move(items)).with_marks(marks);
+  return detail::with_marks(with_items(std::move(type), std::move(items)), marks);
 }
 
 }  // namespace tfpp

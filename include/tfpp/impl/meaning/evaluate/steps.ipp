@@ -42,7 +42,7 @@ struct TreeEvaluator::Steps {
 inline bool belongs_to_splat(const SyntaxNode& splat, const SyntaxNode& step) noexcept {
   if (!splat.is_attribute_only()) return true;
   return step.kind() == SyntaxKind::attribute ||
-         (step.kind() == SyntaxKind::index && step.has(dotted));
+         (step.kind() == SyntaxKind::index && Access::has(step, dotted));
 }
 
 TFPP_INLINE EvaluatedValue TreeEvaluator::reference(const SyntaxNode& node) {
@@ -74,18 +74,18 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::steps(EvaluatedValue at, const Steps& 
     const SyntaxNode current = *step;
     ++step;
     // A part of an unknown value is unknown for the same reason.
-    const std::uint32_t origin = at.origin();
+    const std::uint32_t origin = Access::origin(at);
     // In a splat, this may be one element of a known list.
     if (!at.is_known()) ++open_results_;
     switch (current.kind()) {
       case SyntaxKind::attribute:
         at = attribute(current, at);
-        if (origin != 0) at.set_origin(origin);
+        if (origin != 0) Access::set_origin(at, origin);
         break;
       case SyntaxKind::index: {
         const EvaluatedValue key = value(*current.begin());
         at = index(current, at, key);
-        if (origin != 0 && key.is_wholly_known()) at.set_origin(origin);
+        if (origin != 0 && key.is_wholly_known()) Access::set_origin(at, origin);
         break;
       }
       default: {
@@ -128,19 +128,19 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::attribute(const SyntaxNode& step,
                      joined({"This is null, which has no attribute ", quoted_text(name),
                              ". Use try() to provide a fallback."}));
   }
-  if (from.type().is_dynamic()) return EvaluatedValue().with_marks(from.marks());
+  if (from.type().is_dynamic()) return with_marks(EvaluatedValue(), marks_of(from));
   if (from.kind() == object) {
     const std::size_t i = from.type().find(name);
     if (i == from.type().attributes().size()) return fail_missing_attribute(step, from.type());
-    return (from.is_known() ? from.elements()[i]
-                            : EvaluatedValue::unknown(from.type().attributes()[i].type))
-        .with_marks(from.marks());
+    return with_marks((from.is_known() ? from.elements()[i]
+                                       : EvaluatedValue::unknown(from.type().attributes()[i].type)),
+                      marks_of(from));
   }
   if (from.kind() == map) {
     if (!from.is_known())
-      return EvaluatedValue::unknown(from.type().element()).with_marks(from.marks());
+      return with_marks(EvaluatedValue::unknown(from.type().element()), marks_of(from));
     const std::size_t i = from.find(name);
-    if (i != from.size()) return from.elements()[i].with_marks(from.marks());
+    if (i != from.size()) return with_marks(from.elements()[i], marks_of(from));
     return fail_step(step, rules::missing_map_element,
                      joined({"There is no key ", quoted_text(name),
                              " in the map. Use lookup() to provide a default."}));
@@ -173,7 +173,7 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::index(const SyntaxNode& step, const Ev
   }
   if (key.is_null()) return fail_index(step, "The index is null; it must be a number or a string.");
   if (key.type().is_dynamic() || from.type().is_dynamic())
-    return EvaluatedValue::unknown(any_element(from.type())).with_marks(from.marks());
+    return with_marks(EvaluatedValue::unknown(any_element(from.type())), marks_of(from));
   switch (from.kind()) {
     case list:
     case tuple:
@@ -209,8 +209,9 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::element(const SyntaxNode& step,
   if (!place.ok()) return fail_index(step, place.problem->about("The index"));
   const bool is_list = from.kind() == EvaluatedKind::list;
   if (!place.value.is_known() || (is_list && !from.is_known())) {
-    return EvaluatedValue::unknown(is_list ? from.type().element() : any_element(from.type()))
-        .with_marks(from.marks());
+    return with_marks(
+        EvaluatedValue::unknown(is_list ? from.type().element() : any_element(from.type())),
+        marks_of(from));
   }
   // A tuple's length is known even if its elements are not.
   const std::size_t size = is_list ? from.size() : from.type().elements().size();
@@ -222,12 +223,12 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::element(const SyntaxNode& step,
   const auto i = number.integer();
   const std::size_t at = i && std::cmp_less(*i, size) ? static_cast<std::size_t>(*i) : size;
   if (at < size) {
-    return (from.is_known() ? from.elements()[at]
-                            : EvaluatedValue::unknown(from.type().elements()[at]))
-        .with_marks(from.marks() | key.marks());
+    return with_marks((from.is_known() ? from.elements()[at]
+                                       : EvaluatedValue::unknown(from.type().elements()[at])),
+                      marks_of(from) | marks_of(key));
   }
   const std::string count = size == 0 ? "no elements" : std::to_string(size) + ", numbered from 0";
-  return fail_missing_element(step, from.marks() | key.marks(),
+  return fail_missing_element(step, marks_of(from) | marks_of(key),
                               joined({"There is no element ", number.text(), ": the ",
                                       is_list ? "list" : "tuple", " has ", count, "."}));
 }
@@ -242,21 +243,22 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::member(const SyntaxNode& step, const E
     return !is_map && target && grammar::available(typed_object_index_since, *target);
   };
   if (!name.value.is_known() || (!from.is_known() && !is_typed())) {
-    return EvaluatedValue::unknown(is_map ? from.type().element() : any_element(from.type()))
-        .with_marks(from.marks());
+    return with_marks(
+        EvaluatedValue::unknown(is_map ? from.type().element() : any_element(from.type())),
+        marks_of(from));
   }
   const std::string& text = name.value.as_string();
   budget_.spend(text.size() / 256);
   if (!from.is_known()) {
     const std::vector<EvaluatedType::Attribute>& all = from.type().attributes();
     if (const std::size_t i = from.type().find(text); i != all.size())
-      return EvaluatedValue::unknown(all[i].type).with_marks(from.marks());
+      return with_marks(EvaluatedValue::unknown(all[i].type), marks_of(from));
   } else if (const std::size_t i = from.find(text); i != from.size()) {
-    return from.elements()[i].with_marks(from.marks() |
-                                         (is_map ? key.marks() : EvaluatedMarks::none));
+    return with_marks(from.elements()[i],
+                      marks_of(from) | (is_map ? marks_of(key) : EvaluatedMarks::none));
   }
   return fail_missing_element(
-      step, from.marks() | key.marks(),
+      step, marks_of(from) | marks_of(key),
       is_map ? joined({"There is no key ", quoted_text(text), " in the map."})
              : joined({"There is no attribute ", quoted_text(text), " in the object.",
                        byte_order_hint(from.type(), text)}));
@@ -281,19 +283,19 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::splat(const EvaluatedValue& from,
                                                 const SyntaxNode& marker, const Steps& each) {
   const bool is_sequence = from.type().is_sequence();
   if (from.is_null()) {
-    if (!is_sequence) return EvaluatedValue::tuple({}).with_marks(from.marks());
+    if (!is_sequence) return with_marks(EvaluatedValue::tuple({}), marks_of(from));
     report(SyntaxPlace{places_.inner(each.node).begin, marker.begin_offset()}, rules::null_splat,
            "A splat cannot be applied to null. Use coalesce() to provide a fallback.");
     return {};
   }
-  if (from.type().is_dynamic()) return EvaluatedValue().with_marks(from.marks());
+  if (from.type().is_dynamic()) return with_marks(EvaluatedValue(), marks_of(from));
   const bool is_typed = from.kind() == EvaluatedKind::list || from.kind() == EvaluatedKind::set;
   if (!from.is_known() && is_sequence) {
     const EvaluatedValue all = EvaluatedValue::unknown(splat_type(from.type(), each))
                                    .within(from.bounds().value_or(EvaluatedValue::Bounds()))
                                    .never_null();
     budget_.spend(cost::element * all.size());
-    return all.with_marks(from.marks());
+    return with_marks(all, marks_of(from));
   }
   budget_.spend(cost::collection);
   const std::vector<EvaluatedValue> alone{from};
@@ -305,17 +307,17 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::splat(const EvaluatedValue& from,
   }
   // An unknown scalar may be null, so the result has zero or one elements.
   if (!from.is_never_null() || !from.has_known_order())
-    return EvaluatedValue().with_marks(from.marks());
+    return with_marks(EvaluatedValue(), marks_of(from));
   if (problems_.size() != before) return failed_splat(from, each);
-  if (!is_typed) return EvaluatedValue::tuple(std::move(results)).with_marks(from.marks());
+  if (!is_typed) return with_marks(EvaluatedValue::tuple(std::move(results)), marks_of(from));
   if (results.empty()) {
-    return EvaluatedValue::list(splat_type(from.type(), each).element(), {})
-        .with_marks(from.marks());
+    return with_marks(EvaluatedValue::list(splat_type(from.type(), each).element(), {}),
+                      marks_of(from));
   }
   EvaluatedType type = shared_type(results);
   // Terraform rejects results whose types are known to differ.
   if (type.is_dynamic() && !results.front().type().is_dynamic() && from.has_known_type()) return {};
-  return EvaluatedValue::list(std::move(type), std::move(results)).with_marks(from.marks());
+  return with_marks(EvaluatedValue::list(std::move(type), std::move(results)), marks_of(from));
 }
 
 /// Infers the result type of a splat by applying its steps to unknown elements.
@@ -342,7 +344,7 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::failed_splat(const EvaluatedValue& fro
   const Problems reported = problems_;
   EvaluatedValue result = EvaluatedValue::unknown(splat_type(from.type(), each));
   problems_ = reported;
-  return result.with_marks(from.marks());
+  return with_marks(result, marks_of(from));
 }
 
 }  // namespace tfpp::detail

@@ -28,7 +28,7 @@ class SyntaxPlaces {
 
   /// Returns the node's range with its enclosing parentheses and quotes.
   [[nodiscard]] SyntaxPlace whole(const SyntaxNode& node) const {
-    return node.has(enclosed) ? around(inner(node)) : inner(node);
+    return Access::has(node, enclosed) ? around(inner(node)) : inner(node);
   }
   /// Returns the node's range without them.
   [[nodiscard]] SyntaxPlace inner(const SyntaxNode& node) const;

@@ -17,7 +17,7 @@ TFPP_INLINE SyntaxPlace SyntaxPlaces::inner(const SyntaxNode& node) const {
 
 TFPP_INLINE SyntaxPlace SyntaxPlaces::start(const SyntaxNode& node) const {
   SyntaxPlace place = inner(node);
-  if (!node.has(enclosed)) return {start_of(node), place.end};
+  if (!Access::has(node, enclosed)) return {start_of(node), place.end};
   // Parentheses do not count as the start, but quotes do.
   std::size_t quote = std::string_view::npos;
   place = around(place, &quote);
@@ -92,7 +92,7 @@ TFPP_INLINE std::size_t SyntaxPlaces::start_of_steps(const SyntaxNode& node) con
     const SyntaxNode at = *step;
     const bool is_calculated =
         at.kind() == SyntaxKind::index &&
-        ((*at.begin()).kind() > SyntaxKind::text || (*at.begin()).has(enclosed));
+        ((*at.begin()).kind() > SyntaxKind::text || Access::has((*at.begin()), enclosed));
     const bool is_marked = is_calculated || at.kind() == SyntaxKind::splat;
     start_offset = is_marked ? at.begin_offset() : first;
     if (at.kind() == SyntaxKind::splat && !at.is_attribute_only()) break;

@@ -35,9 +35,9 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::template_text(const SyntaxNode& node) 
       report(part, rules::invalid_interpolation, "The value is null; it must be a string.");
       continue;
     }
-    marks = marks | piece.marks();
+    marks = marks | marks_of(piece);
     if (!piece.is_known()) {
-      origin = is_known || origin == piece.origin() ? piece.origin() : 0;
+      origin = is_known || origin == Access::origin(piece) ? Access::origin(piece) : 0;
       add_unknown(piece);
       continue;
     }
@@ -53,9 +53,9 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::template_text(const SyntaxNode& node) 
       parts->add(converted_piece.value);
     }
   }
-  EvaluatedValue result = text_or_unknown(is_known, text).with_marks(marks);
+  EvaluatedValue result = with_marks(text_or_unknown(is_known, text), marks);
   if (parts && budget_.spend(parts->weight())) result = parts->kept_in(result);
-  result.set_origin(origin);
+  Access::set_origin(result, origin);
   return result;
 }
 
@@ -72,8 +72,8 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::template_loop(const SyntaxNode& node) 
   // Terraform keeps neither a prefix of a loop nor the marks of its pieces.
   if (!is_known) text.clear();
   EvaluatedValue result =
-      text_or_unknown(is_known, text)
-          .with_marks(texts.is_wholly_known() ? texts.deep_marks() : texts.marks());
+      with_marks(text_or_unknown(is_known, text),
+                 texts.is_wholly_known() ? deep_marks_of(texts) : marks_of(texts));
   if (is_known || !scope_.keeps_text_parts()) return result;
   TextParts parts;
   for (const EvaluatedValue& piece : texts.elements()) parts.add(piece);

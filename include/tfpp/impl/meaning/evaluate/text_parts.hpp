@@ -20,11 +20,11 @@ class TextParts {
 
   /// Adds a string, or an unknown value of any type.
   void add(const EvaluatedValue& value) {
-    marks_ = marks_ | value.marks();
+    marks_ = marks_ | marks_of(value);
     if (value.has_content()) return add(value.as_string());
     if (OpenParts::has_open_place(value)) fits(EvaluatedValue::max_weight);
-    if (const EvaluatedValue* const parts = value.text_parts()) {
-      marks_ = marks_ | parts->marks();
+    if (const EvaluatedValue* const parts = Access::text_parts(value)) {
+      marks_ = marks_ | marks_of(*parts);
       for (std::size_t i = 0; i < parts->size() && fits(0); ++i) add(parts->elements()[i]);
     } else if (fits(value.weight())) {
       parts_.push_back(EvaluatedValue::string(std::exchange(last_, {})));
@@ -39,7 +39,8 @@ class TextParts {
   [[nodiscard]] EvaluatedValue kept_in(const EvaluatedValue& unknown) {
     if (parts_.empty() || !fits(0)) return unknown;
     parts_.push_back(EvaluatedValue::string(last_));
-    return unknown.with_text_parts(EvaluatedValue::tuple(std::move(parts_)).with_marks(marks_));
+    return Access::with_text_parts(unknown,
+                                   with_marks(EvaluatedValue::tuple(std::move(parts_)), marks_));
   }
 
  private:

@@ -66,7 +66,7 @@ class DefaultsReader {
   }
 
   EvaluatedValue default_value(const SyntaxNode& node, const SyntaxNode& type) const {
-    EvaluationScope nothing;
+    EvaluationHooks nothing;
     EvaluationBudget budget;
     const Evaluated result = TreeEvaluator(source_, nothing, budget).evaluate(node);
     return convert(result.value, type_of_words(type), budget).value;
@@ -98,9 +98,9 @@ TFPP_INLINE Converted TypeConstraint::convert(const EvaluatedValue& value,
 TFPP_INLINE EvaluatedValue TypeConstraint::filled(const EvaluatedValue& value,
                                                   const TypeDefaults& defaults) {
   if (!value.has_content() || value.type().is_primitive()) return value;
-  return (grammar::has_keys(value.kind()) ? filled_members(value, defaults)
-                                          : filled_elements(value, defaults))
-      .with_marks(value.marks());
+  return with_marks((grammar::has_keys(value.kind()) ? filled_members(value, defaults)
+                                                     : filled_elements(value, defaults)),
+                    marks_of(value));
 }
 
 TFPP_INLINE EvaluatedValue TypeConstraint::filled_elements(const EvaluatedValue& value,

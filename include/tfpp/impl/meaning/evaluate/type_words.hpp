@@ -38,7 +38,7 @@ inline EvaluatedType type_of_words(const SyntaxNode& node) {
   if (grammar::is_collection(kind))
     return EvaluatedType::collection(kind,
                                      has_inner ? type_of_words(*node.begin()) : EvaluatedType());
-  if (grammar::is_primitive(kind)) return EvaluatedType::without_parts(kind);
+  if (grammar::is_primitive(kind)) return Access::make<EvaluatedType>(kind);
   if (!has_inner || kind == EvaluatedKind::any) return {};
   const SyntaxNode inner = *node.begin();
   if (kind == EvaluatedKind::object) return object_type(inner);
@@ -54,7 +54,7 @@ inline EvaluatedType type_of_text(std::string_view text) {
   if (text == "any") return {};
   const std::size_t open = text.find('(');
   const EvaluatedKind kind = grammar::type_kind(text.substr(0, open));
-  if (grammar::is_primitive(kind)) return EvaluatedType::without_parts(kind);
+  if (grammar::is_primitive(kind)) return Access::make<EvaluatedType>(kind);
   if (grammar::is_collection(kind) && text.ends_with(')')) {
     return EvaluatedType::collection(kind,
                                      type_of_text(text.substr(open + 1, text.size() - open - 2)));

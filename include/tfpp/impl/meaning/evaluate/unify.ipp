@@ -17,7 +17,7 @@ TFPP_INLINE bool TypeRules::converts(const EvaluatedType& from, const EvaluatedT
   using enum EvaluatedKind;
   if (!budget_.spend(1 + (std::min)(from.weight(), to.weight()))) return guess();
   if (to.is_dynamic() || from.is_dynamic() || from == to) return true;
-  if (!grammar::kind_converts(from.kind(), to.kind())) return false;
+  if (!kind_converts(from.kind(), to.kind())) return false;
   if (to.is_primitive()) return true;
   if (to.is(tuple)) return tuple_to_tuple(from, to);
   if (to.is_collection()) {

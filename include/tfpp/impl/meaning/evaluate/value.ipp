@@ -33,7 +33,7 @@ TFPP_INLINE const std::string& EvaluatedValue::as_string() const {
   return *std::get<std::shared_ptr<const std::string>>(data_);
 }
 
-TFPP_INLINE EvaluatedValue EvaluatedValue::with_marks(EvaluatedMarks marks) const {
+TFPP_INLINE EvaluatedValue EvaluatedValue::with_marks(detail::EvaluatedMarks marks) const {
   EvaluatedValue out = *this;
   out.marks_ = out.marks_ | marks;
   return out;
@@ -41,15 +41,15 @@ TFPP_INLINE EvaluatedValue EvaluatedValue::with_marks(EvaluatedMarks marks) cons
 
 TFPP_INLINE EvaluatedValue EvaluatedValue::unmarked() const {
   EvaluatedValue out = *this;
-  out.marks_ = EvaluatedMarks::none;
+  out.marks_ = detail::EvaluatedMarks::none;
   return out;
 }
 
 TFPP_INLINE EvaluatedValue EvaluatedValue::deeply_unmarked() const {
   EvaluatedValue out = unmarked();
-  if (items().marks == EvaluatedMarks::none) return out;
+  if (items().marks == detail::EvaluatedMarks::none) return out;
   Items plain = items();
-  plain.marks = EvaluatedMarks::none;
+  plain.marks = detail::EvaluatedMarks::none;
   for (EvaluatedValue& value : plain.values) value = value.deeply_unmarked();
   out.data_ = std::make_shared<const Items>(std::move(plain));
   return out;
@@ -129,7 +129,7 @@ TFPP_INLINE EvaluatedValue EvaluatedValue::with_items(EvaluatedType type, Items 
     items.has_known_type = items.has_known_type && value.has_known_type() &&
                            (!may_be_mixed || value.type() == type.element());
     items.is_wholly_known = items.is_wholly_known && value.is_wholly_known();
-    items.marks = items.marks | value.deep_marks();
+    items.marks = items.marks | detail::deep_marks_of(value);
     items.weight += value.own_weight();
     items.depth = (std::max)(items.depth, value.depth() + 1);
   }

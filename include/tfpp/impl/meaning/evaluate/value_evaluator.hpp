@@ -35,10 +35,10 @@ struct EvaluatedArgument {
 ///     "value": {"a": 1, "${"a"}": 2}                    Duplicate object attribute
 ///
 /// A string that does not parse is unknown; the loader has already reported it.
-EvaluatedArgument evaluate_value(const ValueReader& value, EvaluationScope& scope,
+EvaluatedArgument evaluate_value(const ValueReader& value, EvaluationHooks& scope,
                                  EvaluationBudget& budget);
 /// Evaluates with the default budget.
-EvaluatedArgument evaluate_value(const ValueReader& value, EvaluationScope& scope);
+EvaluatedArgument evaluate_value(const ValueReader& value, EvaluationHooks& scope);
 
 }  // namespace tfpp::detail
 

@@ -25,7 +25,7 @@ namespace tfpp::detail {
 /// object keys are templates.
 class ValueEvaluator {
  public:
-  ValueEvaluator(EvaluationScope& scope, EvaluationBudget& budget) noexcept
+  ValueEvaluator(EvaluationHooks& scope, EvaluationBudget& budget) noexcept
       : scope_(scope), budget_(budget) {}
 
   EvaluatedArgument evaluate(const ValueReader& value) {
@@ -38,9 +38,9 @@ class ValueEvaluator {
 
  private:
   EvaluatedValue evaluated(const ValueReader& reader, std::size_t depth) {
-    if (lacks_stack(depth, StackRoom::for_parser)) budget_.stop_for_stack();
+    if (lacks_stack(depth, StackRoom::for_parser)) Access::stop_for_stack(budget_);
     if (!budget_.spend() || depth == EvaluatedValue::max_depth) return {};
-    const ValueRef node = reader.node();
+    const ValueRef node = node_of(reader);
     switch (node.tag()) {
       case Tag::null:
         return EvaluatedValue::null();
@@ -58,9 +58,9 @@ class ValueEvaluator {
   }
 
   EvaluatedValue text(const ValueReader& reader, bool is_key) {
-    const ValueRef node = reader.node();
+    const ValueRef node = node_of(reader);
     const std::string_view source = node.text();
-    switch (role_of(node, reader.place().reading, is_key)) {
+    switch (role_of(node, place_of(reader).reading, is_key)) {
       case TextRole::data:
         return EvaluatedValue::string(source);
       case TextRole::native:
@@ -76,7 +76,7 @@ class ValueEvaluator {
   EvaluatedValue syntax(const ValueReader& reader, bool is_key, std::string_view source,
                         const ParsedSyntax& parsed) {
     if (!parsed.ok()) return {};
-    Evaluated result = tfpp::evaluate(parsed.tree(), source, scope_, budget_);
+    Evaluated result = detail::evaluate(parsed.tree(), source, scope_, budget_);
     for (EvaluationProblem& problem : result.problems)
       problems_.push_back({std::move(problem), reader, path_, is_key, false, {}});
     return std::move(result.value);
@@ -110,7 +110,7 @@ class ValueEvaluator {
         fail_key(member, rules::invalid_object_key_expression,
                  "The key is null; it must be a string.");
         problems_.back().cause = Cause::null_key;
-      } else if (!name.value.is_known() || name.value.marks() != EvaluatedMarks::none) {
+      } else if (!name.value.is_known() || marks_of(name.value) != EvaluatedMarks::none) {
         is_known = false;
       } else if (const auto [place, is_new] = keys.emplace(name.value.as_string(), member.key);
                  !is_new) {
@@ -142,18 +142,18 @@ class ValueEvaluator {
     }
   }
 
-  EvaluationScope& scope_;
+  EvaluationHooks& scope_;
   EvaluationBudget& budget_;
   std::string path_{};
   std::vector<ValueProblem> problems_{};
 };
 
-TFPP_INLINE EvaluatedArgument evaluate_value(const ValueReader& value, EvaluationScope& scope,
+TFPP_INLINE EvaluatedArgument evaluate_value(const ValueReader& value, EvaluationHooks& scope,
                                              EvaluationBudget& budget) {
   return ValueEvaluator(scope, budget).evaluate(value);
 }
 
-TFPP_INLINE EvaluatedArgument evaluate_value(const ValueReader& value, EvaluationScope& scope) {
+TFPP_INLINE EvaluatedArgument evaluate_value(const ValueReader& value, EvaluationHooks& scope) {
   EvaluationBudget budget;
   return evaluate_value(value, scope, budget);
 }

@@ -10,7 +10,7 @@ namespace tfpp::detail {
 
 /// Like `evaluate`, but the result of every function call is unknown.
 Evaluated evaluate_without_calls(const SyntaxTree& tree, std::string_view source,
-                                 EvaluationScope& scope, EvaluationBudget& budget);
+                                 EvaluationHooks& scope, EvaluationBudget& budget);
 
 }  // namespace tfpp::detail
 

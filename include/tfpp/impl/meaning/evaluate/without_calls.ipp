@@ -10,7 +10,7 @@
 namespace tfpp::detail {
 
 TFPP_INLINE Evaluated evaluate_without_calls(const SyntaxTree& tree, std::string_view source,
-                                             EvaluationScope& scope, EvaluationBudget& budget) {
+                                             EvaluationHooks& scope, EvaluationBudget& budget) {
   return TreeEvaluator(source, scope, budget).evaluate(tree.root());
 }
 

@@ -37,7 +37,7 @@ class BlockFiller {
 
  private:
   static TypeNeed need_at(const ValuePosition& at) {
-    const ValuePlace& place = at.value.place();
+    const ValuePlace& place = place_of(at.value);
     if (at.is_key) return TypeNeed::converted;
     if (place.block.row() == grammar::locals_block) return TypeNeed::exact;
     if (at.path == "for_each" || at.path.ends_with(".for_each")) return TypeNeed::elements;
@@ -47,16 +47,17 @@ class BlockFiller {
   }
 
   void visit(const ValuePosition& at) {
-    const ValuePlace& place = at.value.place();
-    const TextRole role = role_in_template(at.value.node(), place.reading, at.is_key);
+    const ValuePlace& place = place_of(at.value);
+    const TextRole role = role_in_template(node_of(at.value), place.reading, at.is_key);
     if (role == TextRole::data) return;
-    if (place.reading == grammar::Reading::traversal_list) return visit_dependency(at.value.node());
+    if (place.reading == grammar::Reading::traversal_list)
+      return visit_dependency(node_of(at.value));
     if (is_json_comment(at)) return;
     const TypeNeed need = need_at(at);
     std::optional<Value> value = FilledExpression(variables_, added_, at, role, need).result();
     if (guard_.is_needed(at.value, need != TypeNeed::data))
       value = guard_.around(value.value_or(at.value.to_value()));
-    if (value) values_.replace(at.value.node(), {fitted(*value, at, need)});
+    if (value) values_.replace(node_of(at.value), {fitted(*value, at, need)});
   }
 
   /// An element of `depends_on` gives way to what the variable's value refers to.
@@ -73,14 +74,14 @@ class BlockFiller {
 
   /// Returns `value` in a form that its position accepts.
   static Value fitted(const Value& value, const ValuePosition& at, TypeNeed need) {
-    const ValuePlace& place = at.value.place();
+    const ValuePlace& place = place_of(at.value);
     if (place.role() == grammar::Role::condition) return with_reference(value);
     if (at.is_key) {
-      if (value.node().is_text()) return value;
+      if (node_of(value).is_text()) return value;
       return to_expr(value);
     }
-    if (is_gated(place.reading) && value.node().is_expression()) return computed(value);
-    if (need == TypeNeed::converted && likeness_of(value.node()) == BlockLikeness::likely)
+    if (is_gated(place.reading) && node_of(value).is_expression()) return computed(value);
+    if (need == TypeNeed::converted && likeness_of(node_of(value)) == BlockLikeness::likely)
       return to_expr(value);
     return value;
   }
@@ -88,9 +89,9 @@ class BlockFiller {
   /// Computes a constant for a position at which Terraform's JSON takes no expression.
   static Value computed(const Value& value) {
     const HiddenLibraries hidden;
-    EvaluationScope nothing;
-    const EvaluatedArgument result = evaluate_value({value.node(), {}}, nothing);
-    const bool is_public = result.value.deep_marks() == EvaluatedMarks::none;
+    EvaluationHooks nothing;
+    const EvaluatedArgument result = evaluate_value({node_of(value), {}}, nothing);
+    const bool is_public = deep_marks_of(result.value) == EvaluatedMarks::none;
     if (!result.ok() || !result.value.is_wholly_known() || !is_public) return value;
     return TypedSpelling::untyped(result.value);
   }

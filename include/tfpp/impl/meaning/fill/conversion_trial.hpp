@@ -17,13 +17,13 @@ class ConversionTrial {
   /// @throws Error if no form has the value that a module's input would have.
   void choose_spelling() {
     const EvaluatedType& type = variable_.constraint.type();
-    if (type.depth() <= 2 || !may_refer_to_anything(variable_.given.node())) return;
+    if (type.depth() <= 2 || !may_refer_to_anything(node_of(variable_.given))) return;
     const EvaluatedValue given = evaluate_value(variable_.given, variables_).value;
     EvaluatedArgument converted = evaluate_spelling();
     variable_.types_nulls = !converted.ok() || hides_shape(given, TypedSpelling(type), false);
     if (variable_.types_nulls) converted = evaluate_spelling();
     const bool spreads_secret = !variable_.is_sensitive && !variable_.uses.empty() &&
-                                converted.value.marks() != given.marks();
+                                marks_of(converted.value) != marks_of(given);
     if (converted.ok() && !spreads_secret) return;
     variable_.reject(
         {"no expression converts the value to the variable's type as a module's input "
@@ -33,7 +33,7 @@ class ConversionTrial {
  private:
   EvaluatedArgument evaluate_spelling() {
     const Value spelled = variable_.spelled(/*is_exact=*/true);
-    return evaluate_value({spelled.node(), {}}, variables_);
+    return evaluate_value({node_of(spelled), {}}, variables_);
   }
 
   /// Returns whether an object in a collection may have a null or empty part that is unknown here.

@@ -18,7 +18,8 @@ inline bool runs_at_destruction(BlockRef block) {
 inline bool reads_index(BlockRef block) {
   bool is_read = false;
   walk_expressions(block, [&](const ValuePosition& at) {
-    for (const Reference& used : references_in(at.value.node().text(), role_at(at), at.local_names))
+    for (const Reference& used :
+         references_in(node_of(at.value).text(), role_at(at), at.local_names))
       is_read = is_read || used.address.kind == AddressKind::count;
   });
   return is_read;

@@ -16,7 +16,7 @@ namespace tfpp {
 namespace detail {
 
 inline ValueReader members_for(std::string_view function, const Value& values) {
-  ValueReader members(values.node(), {});
+  ValueReader members(node_of(values), {});
   if (!members.is_object()) {
     fail({function, " takes an object, such as {{\"env\", \"prod\"}}, but found ",
           name_of(members.kind())});

@@ -22,7 +22,7 @@ class FilledExpression {
  public:
   FilledExpression(const FilledVariables& variables, AddedLocals& added, const ValuePosition& at,
                    TextRole role, TypeNeed need)
-      : added_(added), at_(at), text_(at.value.node().text()), edits_(text_, role) {
+      : added_(added), at_(at), text_(node_of(at.value).text()), edits_(text_, role) {
     const ParsedSyntax parsed = parse_as(role, text_);
     if (!parsed.ok()) return;
     const ReferenceContexts contexts(parsed.tree().root(), need);
@@ -80,7 +80,7 @@ class FilledExpression {
   /// Returns the wholly known part that a constant step selects, or null.
   static const EvaluatedValue* part_at(const EvaluatedValue& value, const SyntaxNode& step) {
     if (value.size() == 0 || value.kind() == EvaluatedKind::set) return nullptr;
-    if (value.deep_marks() != EvaluatedMarks::none) return nullptr;
+    if (deep_marks_of(value) != EvaluatedMarks::none) return nullptr;
     const std::size_t index = index_at(value, step);
     if (index >= value.size() || !value.elements()[index].is_wholly_known()) return nullptr;
     return &value.elements()[index];
@@ -118,7 +118,7 @@ class FilledExpression {
     Value value = spelled(variable, *selection.part, context.need);
     const bool is_key = context.parent == SyntaxKind::null && at_.is_key;
     const bool is_text = is_key || context.parent == SyntaxKind::template_text;
-    if (!is_text || value.node().is_expression() || value.node().is_text()) return value;
+    if (!is_text || node_of(value).is_expression() || node_of(value).is_text()) return value;
     const EvaluatedValue string = convert(*selection.part, EvaluatedType::string()).value;
     if (string.has_content()) return string.as_string();
     return value;

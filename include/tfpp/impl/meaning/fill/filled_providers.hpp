@@ -31,8 +31,8 @@ class FilledProviders {
 
  private:
   void visit_value(const ValuePosition& at) {
-    const ValueRef value = at.value.node();
-    const grammar::Reading reading = at.value.place().reading;
+    const ValueRef value = node_of(at.value);
+    const grammar::Reading reading = place_of(at.value).reading;
     if (role_in_template(value, reading, at.is_key) != TextRole::provider) return;
     const ParsedSyntax parsed = parse_expression(value.text());
     if (!parsed.ok() || parsed.tree().root().kind() != SyntaxKind::reference) return;
@@ -76,10 +76,10 @@ class FilledProviders {
   static ValueReader part_of(const ValueReader& collection, const EvaluatedValue& key) {
     const EvaluatedValue name = convert(key, EvaluatedType::string()).value;
     if (!name.has_content()) return {};
-    for (const auto [member_key, member] : collection.node().members())
+    for (const auto [member_key, member] : node_of(collection).members())
       if (member_key.text() == name.as_string()) return {member, {}};
     std::size_t index = 0;
-    for (const ValueRef element : collection.node().elements())
+    for (const ValueRef element : node_of(collection).elements())
       if (std::to_string(index++) == name.as_string()) return {element, {}};
     return {};
   }

@@ -55,7 +55,7 @@ struct FilledVariable {
   /// See `TypedSpelling::of`.
   [[nodiscard]] Value spelled(bool is_exact) const {
     // Only a literal shows what `any` stands for.
-    const bool is_literal = !may_refer_to_anything(given.node()) && value.is_wholly_known();
+    const bool is_literal = !may_refer_to_anything(node_of(given)) && value.is_wholly_known();
     TypedSpelling how = spelling(is_literal ? value.type() : constraint.type());
     if (types_nulls) how = how.with_typed_nulls();
     Value typed = how.of(given, is_exact);
@@ -66,7 +66,7 @@ struct FilledVariable {
 };
 
 /// Converts and validates the values for a template, and evaluates its expressions with them.
-class FilledVariables final : public EvaluationScope {
+class FilledVariables final : public EvaluationHooks {
  public:
   explicit FilledVariables(const Document& document) : document_(document) {
     for (const BlockView& variable : document.variables()) declared_[variable.label(0)] = variable;
@@ -118,8 +118,8 @@ class FilledVariables final : public EvaluationScope {
     const ValueReader source = validation.get("error_message");
     const EvaluatedValue message = evaluate_value(source, *this).value;
     const bool is_shown = message.has_content() && message.kind() == EvaluatedKind::string &&
-                          message.marks() == EvaluatedMarks::none &&
-                          may_show(source.node(), message.as_string());
+                          marks_of(message) == EvaluatedMarks::none &&
+                          may_show(node_of(source), message.as_string());
     variable.reject({subject_of(validation), " fails", is_shown ? ": " + message.as_string() : ""});
   }
 
@@ -138,7 +138,7 @@ class FilledVariables final : public EvaluationScope {
     auto index = std::make_unique<SecretIndex>();
     index->add(document_);
     for (const FilledVariable* const variable : in_order_) {
-      if (variable->given.node() != variable->declaration.get("default").node())
+      if (node_of(variable->given) != node_of(variable->declaration.get("default")))
         index->add_given({variable->declaration.label(0), variable->given});
     }
     return index;
@@ -220,7 +220,7 @@ class FilledVariables final : public EvaluationScope {
     const std::string_view name = member.name;
     if (declared_.contains(name)) return false;
     if (name == comment_property) return true;
-    if (member.key.node().yaml_note() != YamlNote::holds_anchors) return false;
+    if (node_of(member.key).yaml_note() != YamlNote::holds_anchors) return false;
     // Any other key may be a misspelled variable whose value has an anchor.
     return name.starts_with("x-") || name.starts_with('.') || name.starts_with('_') ||
            similar_variable(name).empty();
@@ -239,15 +239,15 @@ class FilledVariables final : public EvaluationScope {
   /// Returns the type that says where a variable takes strings or bools. Without a declared type, a
   /// default such as `true` or `"1.29"` says so, unless the number has that text anyway.
   static EvaluatedType type_for_scalars(const FilledVariable& variable) {
-    if (!variable.declaration.get("type") && variable.declaration.get("default").node() &&
-        variable.declaration.get("default").node().tag() == Tag::boolean)
+    if (!variable.declaration.get("type") && node_of(variable.declaration.get("default")) &&
+        node_of(variable.declaration.get("default")).tag() == Tag::boolean)
       return EvaluatedType::boolean();
     const bool has_string_default = variable.declaration.get("default").is_string();
-    const std::string_view spelling = variable.given.node().yaml_spelling();
+    const std::string_view spelling = node_of(variable.given).yaml_spelling();
     if (variable.declaration.get("type") || !has_string_default ||
-        variable.given.node().yaml_note() != YamlNote::may_be_string)
+        node_of(variable.given).yaml_note() != YamlNote::may_be_string)
       return variable.constraint.type();
-    EvaluationScope nothing;
+    EvaluationHooks nothing;
     const EvaluatedValue text =
         convert(evaluate_value(variable.given, nothing).value, EvaluatedType::string()).value;
     if (text.has_content() && text.as_string() == spelling) return variable.constraint.type();
@@ -256,10 +256,10 @@ class FilledVariables final : public EvaluationScope {
 
   /// Returns whether the value has changed.
   static bool retype_scalars(FilledVariable& variable, const EvaluatedType& type) {
-    std::optional<Value> restored = YamlScalars::restored(variable.given.node(), type);
+    std::optional<Value> restored = YamlScalars::restored(node_of(variable.given), type);
     if (!restored) return false;
     variable.retyped = std::move(restored);
-    variable.given = ValueReader(variable.retyped->node(), variable.given.place());
+    variable.given = ValueReader(node_of(*variable.retyped), place_of(variable.given));
     return true;
   }
 
@@ -271,32 +271,32 @@ class FilledVariables final : public EvaluationScope {
       if (has_literal(member.value)) return true;
     if (value.is_null() || value.is_compound()) return false;
     const ValueReader reader(value, {});
-    EvaluationScope nothing;
+    EvaluationHooks nothing;
     return !reader.is_expr() || evaluate_value(reader, nothing).value.is_wholly_known();
   }
 
   [[nodiscard]] std::string detail_of(const EvaluatedArgument& failed) const {
     const ValueProblem& problem = failed.problems.front();
-    return secrets()->messages().detail_of(problem, problem.at.node());
+    return secrets()->messages().detail_of(problem, node_of(problem.at));
   }
 
   [[nodiscard]] EvaluatedValue converted(const FilledVariable& variable,
                                          const ValueReader& value) const {
-    EvaluationScope nothing;
-    EvaluationBudget budget(EvaluationBudget::default_steps + value.node().byte_size());
+    EvaluationHooks nothing;
+    EvaluationBudget budget(EvaluationBudget::default_steps + node_of(value).byte_size());
     const EvaluatedArgument evaluated = evaluate_value(value, nothing, budget);
     if (!evaluated.ok()) variable.reject({detail_of(evaluated)});
     const Converted result = variable.constraint.convert(evaluated.value);
     if (result.problem) {
       // The message quotes the keys that lead to the problem, unless the value has a mark.
-      if (!secrets()->messages().are_in_keys(value.node()))
+      if (!secrets()->messages().are_in_keys(node_of(value)))
         variable.reject({result.problem->text()});
       const Converted hidden =
-          variable.constraint.convert(evaluated.value.with_marks(EvaluatedMarks::sensitive));
+          variable.constraint.convert(with_marks(evaluated.value, EvaluatedMarks::sensitive));
       variable.reject({hidden.problem ? hidden.problem->text() : "the value has the wrong type"});
     }
-    if (!result.value.is_known() && value.node().is_compound() &&
-        !may_refer_to_anything(value.node()))
+    if (!result.value.is_known() && node_of(value).is_compound() &&
+        !may_refer_to_anything(node_of(value)))
       variable.reject(
           {"cannot check the type of the value, because it exceeds the limits of evaluation"});
     return result.value;
@@ -305,14 +305,14 @@ class FilledVariables final : public EvaluationScope {
   void prepare(FilledVariable& variable) const {
     const BlockView& block = variable.declaration;
     for (const std::string_view mark : {"sensitive", "ephemeral"}) {
-      if (block.get(mark).value_or(false) && has_literal(variable.given.node()))
+      if (block.get(mark).value_or(false) && has_literal(node_of(variable.given)))
         variable.reject({"it is ", mark,
                          ", and a literal would be written to the file; pass a reference, or leave "
                          "the variable unfilled"});
     }
     variable.is_sensitive = block.get("sensitive").value_or(false);
     variable.value = converted(variable, variable.given);
-    if (may_refer_to_anything(variable.given.node()))
+    if (may_refer_to_anything(node_of(variable.given)))
       variable.uses = references(variable.given.as_expr());
     if (block.get("nullable").value_or(true)) return;
     if (const ValueReader value = block.get("default"))
@@ -324,7 +324,7 @@ class FilledVariables final : public EvaluationScope {
   }
 
   [[nodiscard]] std::string subject_of(const BlockView& validation) const {
-    if (secrets()->nodes().are_in(validation.at("condition").node())) return "a validation";
+    if (secrets()->nodes().are_in(node_of(validation.at("condition")))) return "a validation";
     const Expr condition = to_expr(syntax(validation.at("condition").as_expr()), false);
     return joined({"the validation `", to_native(condition), "`"});
   }

@@ -51,9 +51,9 @@ class IndirectReferences {
     walk_expressions(model, [this](const ValuePosition& at) { note_dependencies(at); });
     // `depends_on = [var.a]` made the template wait as well.
     walk_expressions(block_, [this](const ValuePosition& at) {
-      if (at.value.place().role() == grammar::Role::dependencies) note_dependencies(at);
+      if (place_of(at.value).role() == grammar::Role::dependencies) note_dependencies(at);
     });
-    EvaluationScope nothing;
+    EvaluationHooks nothing;
     if (const ValueReader repetition = repetition_of(block_))
       has_instances_ = instances_for(evaluate_value(repetition, nothing).value) == Instances::some;
     if (const BlockRef lifecycle = block_.items().block("lifecycle"))
@@ -62,13 +62,14 @@ class IndirectReferences {
   }
 
   void note_dependencies(const ValuePosition& at) {
-    for (const Reference& used : references_in(at.value.node().text(), role_at(at), at.local_names))
+    for (const Reference& used :
+         references_in(node_of(at.value).text(), role_at(at), at.local_names))
       dependencies_.insert(used.address.text());
   }
 
   void visit_value(const ValuePosition& at) {
-    const ValueRef value = at.value.node();
-    if (at.value.place().reading != grammar::Reading::expression || is_json_comment(at)) return;
+    const ValueRef value = node_of(at.value);
+    if (place_of(at.value).reading != grammar::Reading::expression || is_json_comment(at)) return;
     const TextRole role = role_in_template(value, grammar::Reading::expression, at.is_key);
     if (role == TextRole::data) return;
     const std::string_view text = value.text();
@@ -96,7 +97,7 @@ class IndirectReferences {
   /// Terraform evaluates every local value. So a step such as `[0]` must stay in the block if its
   /// failure could go unnoticed there.
   [[nodiscard]] bool is_always_evaluated(const ValuePosition& at, const SyntaxTree& tree) const {
-    const grammar::Role role = at.value.place().role();
+    const grammar::Role role = place_of(at.value).role();
     const bool is_repetition = role == grammar::Role::count || role == grammar::Role::for_each;
     bool is_certain = (has_instances_ || is_repetition) && at.local_names.empty();
     visit(tree.root(), [&](const SyntaxNode& node) {

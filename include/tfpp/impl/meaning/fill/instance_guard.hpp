@@ -46,7 +46,7 @@ inline bool is_null_or_empty(const EvaluatedValue& value) {
 }
 
 /// Evaluates as if each call failed that Terraform can try on a filled value, but tfpp cannot.
-class PessimisticScope final : public EvaluationScope {
+class PessimisticScope final : public EvaluationHooks {
  public:
   PessimisticScope(FilledVariables& variables, Instances instances)
       : variables_(variables), instances_(instances) {}
@@ -125,21 +125,21 @@ class InstanceGuard {
   /// Returns whether the block may lack instances, and a guard can stand at `place`.
   [[nodiscard]] bool covers(const ValuePlace& place) const {
     if (!repetition_ || instances_ == Instances::some) return false;
-    const bool is_repetition = place.block == block_ && place.name == repetition_.place().name;
+    const bool is_repetition = place.block == block_ && place.name == place_of(repetition_).name;
     return !is_repetition && place.reading == grammar::Reading::expression;
   }
 
   /// Returns whether `value` fails once it is filled, or is a placeholder for "switched off".
   /// @param is_validated whether a provider or a module looks at the value
   [[nodiscard]] bool is_needed(const ValueReader& value, bool is_validated) const {
-    if (!covers(value.place())) return false;
-    for (const ValueRef part : value.node().parts())
-      if (is_needed({part, value.place()}, is_validated)) return true;
-    const TextRole role = role_in_template(value.node(), value.place().reading, false);
+    if (!covers(place_of(value))) return false;
+    for (const ValueRef part : node_of(value).parts())
+      if (is_needed({part, place_of(value)}, is_validated)) return true;
+    const TextRole role = role_in_template(node_of(value), place_of(value).reading, false);
     if (role == TextRole::data) return false;
     const EvaluatedArgument effect = variables_.effect_on(value);
     if (!effect.ok()) return true;
-    if (PessimisticScope(variables_, instances_).fails(value.node().text(), role)) return true;
+    if (PessimisticScope(variables_, instances_).fails(node_of(value).text(), role)) return true;
     if (instances_ != Instances::none || !is_validated || !effect.value.is_known()) return false;
     return is_null_or_empty(effect.value) || is_switch(value);
   }
@@ -157,7 +157,7 @@ class InstanceGuard {
   }
 
  private:
-  [[nodiscard]] bool is_counted() const { return repetition_.place().name == "count"; }
+  [[nodiscard]] bool is_counted() const { return place_of(repetition_).name == "count"; }
 
   [[nodiscard]] bool is_switch(const ValueReader& value) const {
     if (switches_.empty() || is_built_in_resource(block_)) return false;

@@ -48,7 +48,7 @@ inline bool may_have_json_comments(const ValuePlace& place) {
 
 /// Returns whether a value is in such a comment.
 inline bool is_json_comment(const ValuePosition& at) {
-  return may_have_json_comments(at.value.place()) &&
+  return may_have_json_comments(place_of(at.value)) &&
          at.path.find("[\"//\"]") != std::string_view::npos;
 }
 

@@ -27,7 +27,7 @@ class ReferenceEdits {
     Edit edit{begin, end, native(to_expr(value), minimum)};
     const bool is_interpolated =
         text_.substr(0, begin).ends_with("${") && text_.substr(end).starts_with('}');
-    if (value.node().is_text() && is_interpolated && !joins_indentation(begin - 2, value.text()))
+    if (node_of(value).is_text() && is_interpolated && !joins_indentation(begin - 2, value.text()))
       edit.literal = value.text();
     edits_.push_back(std::move(edit));
   }
@@ -45,7 +45,8 @@ class ReferenceEdits {
     if (!parsed.ok()) fail_syntax("filled expression", text, parsed.problems());
     const SyntaxNode root = parsed.tree().root();
     const bool is_template = role_ == TextRole::template_text;
-    if (root.kind() == SyntaxKind::text && (is_template || !root.has(enclosed))) return root.text();
+    if (root.kind() == SyntaxKind::text && (is_template || !Access::has(root, enclosed)))
+      return root.text();
     const std::string shortest = with_inlined_strings(parsed.tree()).value_or(text);
     if (is_template) return Expr(ExprView{shortest, Precedence::primary, true});
     return Expr(ExprView{shortest, operand_precedence(root, legacy_splat)});

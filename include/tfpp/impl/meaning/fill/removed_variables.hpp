@@ -28,8 +28,8 @@ class RemovedVariables {
  private:
   static TextRole role_for(const ValuePosition& at) {
     using grammar::Reading;
-    const ValueRef value = at.value.node();
-    const Reading reading = at.value.place().reading;
+    const ValueRef value = node_of(at.value);
+    const Reading reading = place_of(at.value).reading;
     if (!value.is_text() && !value.is_expression()) return TextRole::data;
     // Terraform would take `var.a` for the name of a provider or of an attribute here.
     if (reading == Reading::provider_reference || reading == Reading::provider_references ||
@@ -40,13 +40,13 @@ class RemovedVariables {
 
   void reject_at(const ValuePosition& at) const {
     const TextRole role = role_for(at);
-    if (role == TextRole::data || !at.value.node().may_hold_text("var") || is_json_comment(at))
+    if (role == TextRole::data || !node_of(at.value).may_hold_text("var") || is_json_comment(at))
       return;
-    for (const Reference& used : references_in(at.value.node().text(), role, at.local_names)) {
+    for (const Reference& used : references_in(node_of(at.value).text(), role, at.local_names)) {
       const FilledVariable* const variable = variables_.find(used.address);
       if (variable == nullptr || of_caller_.contains(used.address.name)) continue;
       variable->reject(
-          {at.value.place().name, " in ", at.block.address(),
+          {place_of(at.value).name, " in ", at.block.address(),
            " takes no variable; write a constant there, and change it in the result with edit"});
     }
   }

@@ -68,11 +68,11 @@ class ReplacedValues {
       return false;
     }
     const std::vector<Value>& others = found->second;
-    const bool reshapes = others.size() != 1 || others[0].node().is_compound();
+    const bool reshapes = others.size() != 1 || node_of(others[0]).is_compound();
     if (reshapes && keeps_shape) {
       tape.append(value);
     } else {
-      for (const Value& other : others) tape.append(other.node());
+      for (const Value& other : others) tape.append(node_of(other));
     }
     return reshapes;
   }
@@ -88,7 +88,7 @@ class ReplacedValues {
       const ValueRef key = new_key(old_key);
       if (key != old_key && counts[key.text()] > 1) {
         // Only a computed key may repeat another.
-        tape.append(Value(tfpp::to_expr(Stored{key})).node());
+        tape.append(node_of(Value(tfpp::to_expr(Stored{key}))));
       } else {
         tape.append(key);
       }
@@ -101,7 +101,7 @@ class ReplacedValues {
   [[nodiscard]] ValueRef new_key(ValueRef key) const {
     const auto found = replacements_.find(key.id());
     if (found == replacements_.end()) return key;
-    return found->second.front().node();
+    return node_of(found->second.front());
   }
 
   /// Completes the copy of `argument` at `start`. Its comments can follow their items now, because

@@ -30,9 +30,9 @@ class SingleCountExpression {
   SingleCountExpression(const SingleBlocks& blocks, const ValuePosition& at, TextRole role,
                         bool is_in_single_block)
       : blocks_(blocks),
-        text_(at.value.node().text()),
+        text_(node_of(at.value).text()),
         role_(role),
-        is_address_(is_native(at.value.place().reading)),
+        is_address_(is_native(place_of(at.value).reading)),
         is_in_single_block_(is_in_single_block) {
     const ParsedSyntax parsed = parse_as(role, text_);
     if (!parsed.ok()) return;
@@ -169,12 +169,12 @@ class SingleCountExpression {
 
   void replace_count_index(const SyntaxNode& node) {
     const std::optional<SyntaxNode> sum = parent_of(node);
-    if (sum && sum->op() == SyntaxOperator::add && !node.has(enclosed) &&
+    if (sum && sum->op() == SyntaxOperator::add && !Access::has(node, enclosed) &&
         !may_have_layout(source_of(sum->begin_offset(), sum->end_offset()))) {
       for (const SyntaxNode operand : *sum) {
         const bool is_whole_number = operand.kind() == SyntaxKind::number &&
                                      operand.text().find_first_of(".eE") == std::string_view::npos;
-        if (is_whole_number && !operand.has(enclosed) && operand.text().front() != '0')
+        if (is_whole_number && !Access::has(operand, enclosed) && operand.text().front() != '0')
           return replace_by_number(*sum, operand.text());
       }
     }

@@ -31,7 +31,7 @@ struct SingleCountMoves {
 class MovesByBlock {
  public:
   explicit MovesByBlock(const Document& document) {
-    for (const BlockTree::Entry& entry : document.tree().entries()) {
+    for (const BlockTree::Entry& entry : tree_of(document).entries()) {
       const BlockRef block = block_of(document, entry);
       if (block.row() != grammar::moved_block) continue;
       const auto from = InstanceAddress::parse(argument_text_of(block, "from"));

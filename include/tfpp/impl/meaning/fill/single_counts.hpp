@@ -30,7 +30,7 @@ class SingleCountRemover {
 
   void run() {
     MovesByBlock moves(document_);
-    for (const BlockTree::Entry& entry : document_.tree().entries()) {
+    for (const BlockTree::Entry& entry : tree_of(document_).entries()) {
       const BlockRef block = block_of(document_, entry);
       if (!has_single_count(block)) continue;
       if (block.row() == grammar::module_block && !options_.moved) continue;
@@ -100,7 +100,7 @@ class SingleCountRemover {
     walk_block(block, [&](const ValuePosition& at) {
       const std::optional<Value> value = updated(at, is_single);
       if (!value) return;
-      values.replace(at.value.node(), {*value});
+      values.replace(node_of(at.value), {*value});
       has_changed = true;
     });
     if (!has_changed) return Fate::kept;
@@ -146,16 +146,16 @@ class SingleCountRemover {
 
   /// Returns the new form of a value or key, or nothing if it does not change.
   [[nodiscard]] std::optional<Value> updated(const ValuePosition& at, bool is_single) const {
-    const ValuePlace& place = at.value.place();
+    const ValuePlace& place = place_of(at.value);
     const TextRole role = role_at(at);
     if (role == TextRole::data || is_json_comment(at)) return std::nullopt;
     const SingleCountExpression expression(addresses_, at, role, is_single);
-    if (at.value.node().is_text() && role != TextRole::template_text) return expression.source();
+    if (node_of(at.value).is_text() && role != TextRole::template_text) return expression.source();
     std::optional<Value> value = expression.result();
     if (!value) return std::nullopt;
     if (place.role() == grammar::Role::condition) return with_reference(*value);
-    if (!at.is_key || value->node().is_text()) return value;
-    if (value->node().tag() == Tag::number) return Value(value->node().text());
+    if (!at.is_key || node_of(*value).is_text()) return value;
+    if (node_of(*value).tag() == Tag::number) return Value(node_of(*value).text());
     return to_expr(*value);
   }
 

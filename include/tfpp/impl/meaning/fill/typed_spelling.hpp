@@ -34,7 +34,7 @@ class TypedSpelling {
     if (type_.is_dynamic() || (given.is_string() && type_.is(EvaluatedKind::string)))
       return given.to_value();
     if (type_.is_primitive()) {
-      EvaluationScope nothing;
+      EvaluationHooks nothing;
       const EvaluatedValue value = convert(evaluate_value(given, nothing).value, type_).value;
       return value.is_known() ? untyped(value) : cast(given);
     }
@@ -48,7 +48,7 @@ class TypedSpelling {
   /// @param known is wholly known
   [[nodiscard]] Value of(const EvaluatedValue& known, bool is_exact) const {
     const Value value = untyped(known);
-    return of(ValueReader(value.node(), {}), is_exact);
+    return of(ValueReader(node_of(value), {}), is_exact);
   }
 
   /// Spells a wholly known value without its type.
@@ -112,13 +112,13 @@ class TypedSpelling {
     friend void emit_value(ValueSink& sink, const Parts& parts) {
       if (parts.is_list) {
         sink.begin_list();
-        for (const auto& element : parts.named) emit_value(sink, Stored{element.second.node()});
+        for (const auto& element : parts.named) emit_value(sink, Stored{node_of(element.second)});
         return sink.end_list();
       }
       sink.begin_object();
       for (const auto& [name, value] : parts.named) {
         sink.key(name, false);
-        emit_value(sink, Stored{value.node()});
+        emit_value(sink, Stored{node_of(value)});
       }
       sink.end_object();
     }
@@ -171,7 +171,7 @@ class TypedSpelling {
   }
 
   [[nodiscard]] Value of_expression(const Expr& e) const {
-    EvaluationScope nothing;
+    EvaluationHooks nothing;
     const EvaluatedValue known = evaluate(syntax(e), e.view().text, nothing).value;
     if (known.is_null()) return of_null(true);
     const bool fits = type_.is_dynamic() || (known.type() == type_ && defaults_ == nullptr);

@@ -49,7 +49,7 @@ class YamlScalars {
     if (type.is(EvaluatedKind::boolean) &&
         (may_be_true || value.yaml_note() == YamlNote::may_be_false)) {
       is_changed_ = true;
-      return tape_.append(Value(may_be_true).node());
+      return tape_.append(node_of(Value(may_be_true)));
     }
     if (!value.is_compound() || type.is_dynamic()) return tape_.append(value);
     const std::size_t at = builder.open_like(value);

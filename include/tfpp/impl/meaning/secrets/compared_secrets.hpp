@@ -50,11 +50,11 @@ class ComparedSecrets {
 
   static void add_items(const Document& file, Items& items) {
     for (const BlockView& block : file.blocks())
-      if (block.row() != grammar::locals_block) items.emplace(block.address(), block.node());
+      if (block.row() != grammar::locals_block) items.emplace(block.address(), node_of(block));
     for (const ArgumentView& local : file.locals())
-      items.emplace(BlockAddress::of_local(local.name).text(), local.value.node());
+      items.emplace(BlockAddress::of_local(local.name).text(), node_of(local.value));
     for (const ArgumentView& value : DocumentAccess::header(file).arguments())
-      items.emplace(joined({"var.", value.name}), value.value.node());
+      items.emplace(joined({"var.", value.name}), node_of(value.value));
   }
 
   /// A weak password such as `postgres` counts only within its own argument, so that it does not

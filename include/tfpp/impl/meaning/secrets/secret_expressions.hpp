@@ -278,9 +278,9 @@ class SecretExpressions {
     const bool reads_output = node.text() == grammar::module_block.name && step != node.end() &&
                               (*step).kind() == SyntaxKind::attribute;
     Part block = reads_output ? outputs_ : named(address);
-    if (has_mode && (*node.begin()).text() == grammar::remote_state_type) {
+    if (has_mode && (*node.begin()).text() == remote_state_type) {
       // The state may be that of another root in the folder, and its reader may have keys.
-      const std::string name(grammar::remote_state_outputs);
+      const std::string name(remote_state_outputs);
       block = wrap(Role::member, outputs_, {name});
       graph_.link(block, Role::member, wrap(Role::member, outputs_, {name}),
                   {SecretGraph::any_key});

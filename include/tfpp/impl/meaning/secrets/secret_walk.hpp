@@ -87,15 +87,15 @@ class SecretWalk {
     const SensitiveArguments* const schemas =
         sources.schemas != nullptr ? sources.schemas : SensitiveArguments::of(source);
     for (const BlockView& block : document.blocks()) {
-      start_block(block.node(), sources.is_secret_template ? &test : nullptr);
+      start_block(node_of(block), sources.is_secret_template ? &test : nullptr);
       if (schemas != nullptr)
         schemas->for_each_in(block,
-                             [&](const ValueReader& value) { sensitive_.insert(value.node()); });
+                             [&](const ValueReader& value) { sensitive_.insert(node_of(value)); });
       if (block.row() == grammar::module_block && sources.is_secret_input) {
         for (const ArgumentView& input : block.arguments()) {
           if (grammar::find_argument(block.row(), input.name) == nullptr &&
               sources.is_secret_input(text_of(block.get("source")), input.name))
-            sensitive_.insert(input.value.node());
+            sensitive_.insert(node_of(input.value));
         }
       }
       context_.guessed_names = usually_sensitive_names(block);
@@ -111,15 +111,15 @@ class SecretWalk {
     SecretComments::Body file{.holds_values = holds_values(document.kind())};
     for (const ArgumentView& value : DocumentAccess::header(document).arguments()) {
       const Part part = add_input(value, /*is_declared_here=*/true);
-      add_candidate(value.value.node(), part);
-      file.arguments.emplace(value.name, SecretComments::Argument{value.value.node(), part});
+      add_candidate(node_of(value.value), part);
+      file.arguments.emplace(value.name, SecretComments::Argument{node_of(value.value), part});
     }
     has_marks_ = has_marks_ || context_.has_marks;
     std::vector<NodeRef> run;
-    for (const CommentRef comment : document.header().items().comments()) run.push_back(comment);
+    for (const CommentRef comment : header_of(document).items().comments()) run.push_back(comment);
     add_comments(std::exchange(run, {}), file);
-    document.tree().for_each(
-        [&](std::size_t at) { run.push_back(document.tape().cursor<ItemRef>(at)); },
+    tree_of(document).for_each(
+        [&](std::size_t at) { run.push_back(tape_of(document).cursor<ItemRef>(at)); },
         [&](std::uint32_t /*entry*/) { add_comments(std::exchange(run, {}), file); });
     add_comments(run, file);
     return std::exchange(candidates_, {});
@@ -173,7 +173,7 @@ class SecretWalk {
   /// guessed to hold the secret, unless its name says that it only describes it.
   Part add_item(const BlockView& body, std::string_view name, FunctionRef<Part()> add) {
     const bool is_stored =
-        stores_secret_ && body.node() == block_ && !describes_secret(body.label(0), name);
+        stores_secret_ && node_of(body) == block_ && !describes_secret(body.label(0), name);
     if (!is_stored) return add();
     is_in_stored_ = true;
     const Part part = add();
@@ -210,7 +210,7 @@ class SecretWalk {
 
   void add_block(const BlockView& block) {
     if (block.type() == grammar::provider_block.name) context_.scope = CredentialScope::provider;
-    if (block.row() == grammar::terraform_block || block.label(0) == grammar::remote_state_type)
+    if (block.row() == grammar::terraform_block || block.label(0) == remote_state_type)
       context_.scope = CredentialScope::login;
     context_.is_shared =
         block.row() == grammar::locals_block || block.row() == grammar::variable_block;
@@ -221,11 +221,10 @@ class SecretWalk {
     const Part body = add_body(block, "each");
     graph_.link(self, Role::source,
                 block.row() == grammar::module_block ? expressions_.outputs() : body);
-    if (block.label(0) == grammar::data_resource_type)
-      graph_.link(
-          self, Role::member,
-          expressions_.wrap(Role::source, body, {std::string(grammar::data_resource_input)}),
-          {std::string(grammar::data_resource_output)});
+    if (block.label(0) == data_resource_type)
+      graph_.link(self, Role::member,
+                  expressions_.wrap(Role::source, body, {std::string(data_resource_input)}),
+                  {std::string(data_resource_output)});
     if (block.row() == grammar::data_block && reads_local_file(block.label(0))) {
       graph_.link(self, Role::operand, expressions_.files());
       if (block.label(0).find("sensitive") != std::string_view::npos)
@@ -250,11 +249,11 @@ class SecretWalk {
     const bool is_flagged =
         may_be_true(block.get("sensitive")) || may_be_true(block.get("ephemeral"));
     if (is_flagged || names_credential(block.label(0))) expressions_.mark(name, context_);
-    if (is_flagged && block.get("default")) add_candidate(block.get("default").node(), name);
+    if (is_flagged && block.get("default")) add_candidate(node_of(block.get("default")), name);
     // A type may have defaults too, as in `object({ pin = optional(string, "1234") })`.
     if (const ValueReader type = block.get("type");
-        type && (type.node().is_text() || type.node().is_expression())) {
-      const Part defaults = add_parsed(type.node(), parse_expression(type.node().text()));
+        type && (node_of(type).is_text() || node_of(type).is_expression())) {
+      const Part defaults = add_parsed(node_of(type), parse_expression(node_of(type).text()));
       if (graph_.is_secret(name)) graph_.mark(defaults);
     }
   }
@@ -273,7 +272,7 @@ class SecretWalk {
   Part add_body(const BlockView& body, std::string_view iterator,
                 std::optional<Part> declared = std::nullopt) {
     const Part part = graph_.add();
-    SecretComments::Body around{.block = body.node(),
+    SecretComments::Body around{.block = node_of(body),
                                 .holds_values = body.row() == grammar::locals_block,
                                 .declared = declared,
                                 .stores_secret = stores_secret_};
@@ -296,7 +295,7 @@ class SecretWalk {
                         : add_value(argument.name, argument.value);
       });
       around.arguments.emplace(argument.name,
-                               SecretComments::Argument{argument.value.node(), value});
+                               SecretComments::Argument{node_of(argument.value), value});
       if (is_input) continue;
       expressions_.add_member(part, argument.name, value, holder, context_);
       if (body.row() == grammar::locals_block) define(joined({"local.", argument.name}), value);
@@ -305,7 +304,7 @@ class SecretWalk {
       const bool is_dynamic = nested.row() == grammar::dynamic_block;
       const std::string type(is_dynamic ? nested.label(0) : nested.type());
       Part own = add_item(body, type, [&] {
-        return add_body(nested, is_dynamic ? iterator_of(nested.node()) : "each");
+        return add_body(nested, is_dynamic ? iterator_of(node_of(nested)) : "each");
       });
       if (is_dynamic)
         own = expressions_.wrap(Role::source, own,
@@ -318,14 +317,14 @@ class SecretWalk {
     }
     // Those of the outer block are waiting in `comments`.
     comments.swap(comments_in_values_);
-    for (const CommentRef comment : body.node().items().comments()) comments.push_back(comment);
+    for (const CommentRef comment : node_of(body).items().comments()) comments.push_back(comment);
     add_comments(comments, around);
     if (repeats) context_.names.pop_back();
     return part;
   }
 
   static std::string_view text_of(const ValueReader& value) noexcept {
-    return value && value.node().is_text() ? value.node().text() : std::string_view();
+    return value && node_of(value).is_text() ? node_of(value).text() : std::string_view();
   }
 
   /// @param member Returns a member of an object or a block by its name.
@@ -335,8 +334,9 @@ class SecretWalk {
     for (const std::string_view label : pair_labels) {
       // The source of a template ends as its result does.
       const ValueReader name = member(label);
-      if (name && names_credential(name.node().is_template() ? name.node().text() : text_of(name),
-                                   context_.scope))
+      if (name &&
+          names_credential(node_of(name).is_template() ? node_of(name).text() : text_of(name),
+                           context_.scope))
         return true;
     }
     return false;
@@ -344,9 +344,9 @@ class SecretWalk {
 
   /// @param name The argument or key that has the value.
   Part add_value(std::string_view name, const ValueReader& value) {
-    const Part part = value.node().is_compound() ? add_compound(name, value) : add_scalar(value);
-    if (sensitive_.contains(value.node())) expressions_.mark(part, context_);
-    if (traces_ != nullptr) (*traces_)(value.node(), Trace{part, std::exchange(selectors_, {})});
+    const Part part = node_of(value).is_compound() ? add_compound(name, value) : add_scalar(value);
+    if (sensitive_.contains(node_of(value))) expressions_.mark(part, context_);
+    if (traces_ != nullptr) (*traces_)(node_of(value), Trace{part, std::exchange(selectors_, {})});
     return part;
   }
 
@@ -360,15 +360,15 @@ class SecretWalk {
         expressions_.mark(own, context_);
     }
     if (!value.is_object() || value.empty()) return part;
-    add_candidate(value.node(), part);
+    add_candidate(node_of(value), part);
     // JSON that was loaded without schemas stores a nested `dynamic` block as an object.
     const bool repeats = value["for_each"] && value[grammar::dynamic_content_block.name];
-    if (repeats) bind(iterator_of(value.node(), name), value["for_each"]);
+    if (repeats) bind(iterator_of(node_of(value), name), value["for_each"]);
     const SecretExpressions::Holder holder{
         name, is_credential_pair([&](std::string_view label) { return value[label]; }),
         text_of(value["kind"]) == "Secret"};
     for (const ObjectMember& member : value.members()) {
-      if (member.name == comment_property) comments_in_values_.push_back(member.value.node());
+      if (member.name == comment_property) comments_in_values_.push_back(node_of(member.value));
       if (repeats && member.name == "for_each") continue;
       expressions_.add_member(part, member.key.is_expr() ? SecretGraph::any_key : member.name,
                               add_value(member.name, member.value), holder, context_);
@@ -381,7 +381,7 @@ class SecretWalk {
   }
 
   Part add_scalar(const ValueReader& value) {
-    const ValueRef node = value.node();
+    const ValueRef node = node_of(value);
     if (value.is_expr()) return add_parsed(node, parse_for_secrets(node));
     const bool is_number = value.kind() == ValueKind::number;
     return with_literals(node, /*is_text=*/true,

@@ -19,7 +19,7 @@ class StructReader::Scalar {
  public:
   Scalar(const StructReader& reader, const ValueReader& value, ScalarKind wanted)
       : own_(reader.file_ != nullptr ? reader.file_->reread(value, wanted) : std::nullopt),
-        value_(reader.placed(own_ ? ValueReader(own_->node(), {}) : value)) {
+        value_(reader.placed(own_ ? ValueReader(node_of(*own_), {}) : value)) {
     if (reader.file_ != nullptr && (wanted == ScalarKind::integer || wanted == ScalarKind::number))
       reader.require(ValueKind::number, value_);
   }
@@ -114,7 +114,7 @@ void StructReader::within(Step step, const ValueReader& value, FunctionRef<void(
     try {
       if (!file_->is_full()) f();
     } catch (const Error& error) {
-      file_->report(value.node(), error.what());
+      file_->report(node_of(value), error.what());
     }
     return;
   }
@@ -131,7 +131,7 @@ void StructReader::within(Step step, const ValueReader& value, FunctionRef<void(
 TFPP_INLINE void StructReader::read_struct(const ValueReader& object, const InitialMembers& members,
                                            const ReadMember* readers) {
   require(ValueKind::object, object);
-  if (file_ != nullptr) file_->check_keys(object.node(), members.names);
+  if (file_ != nullptr) file_->check_keys(node_of(object), members.names);
   for (std::size_t i = 0; i < members.names.size; ++i) {
     const std::string_view name = members.names.first[i];
     const ValueReader value = object[name];
@@ -160,7 +160,7 @@ TFPP_INLINE void StructReader::report_missing(const ValueReader& object,
   for (std::size_t i = 0; i < members.names.size; ++i)
     if (members.defaults[i].is_listed) suggest(members.names.first[i]);
   suggest(name);
-  file_->report_missing(object.node(), name, &list);
+  file_->report_missing(node_of(object), name, &list);
 }
 
 TFPP_INLINE void StructReader::read_list(const ValueReader& list, std::size_t size,
@@ -188,7 +188,7 @@ TFPP_INLINE void StructReader::read_map(
 }
 
 TFPP_INLINE ValueReader StructReader::placed(const ValueReader& value) const noexcept {
-  return {value.node(), {place_.block, path_.text(), place_.reading}};
+  return {node_of(value), {place_.block, path_.text(), place_.reading}};
 }
 
 TFPP_INLINE void StructReader::require(ValueKind kind, const ValueReader& value) const {

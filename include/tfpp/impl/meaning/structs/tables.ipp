@@ -79,7 +79,7 @@ TFPP_INLINE void emit_struct(ValueSink& sink, const StructMembers& members,
   sink.begin_object();
   for (std::size_t i = 0; i < members.names.size; ++i) {
     const ValueView value = members.views[i](members.addresses[i]);
-    if (value.is_absent() && !(sink.restores_defaults() && is_set_initially(i))) continue;
+    if (value.is_absent() && !(Access::restores_defaults(sink) && is_set_initially(i))) continue;
     sink.key(members.names.first[i]);
     emit_view(sink, value);
   }

@@ -45,7 +45,8 @@ TFPP_INLINE ProjectPlans plan_offline(const Project& project, const OfflineOptio
   const detail::Assembly assembly = detail::assembly_of(project, options.target, options.directory);
   detail::Staging staging(assembly, {.target = options.target});
   std::map<std::string, std::vector<detail::FolderLink>> reads;
-  for (const Root& root : project.roots()) reads.emplace(root.path(), root.content().reads);
+  for (const Root& root : project.roots())
+    reads.emplace(root.path(), detail::Access::content(root).reads);
   const OfflineOptions own = assembly.with_own_schemas(options);
   detail::OfflineSession session(own, /*is_staged=*/true);
   ProjectPlans plans;

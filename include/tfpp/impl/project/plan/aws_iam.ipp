@@ -34,7 +34,7 @@ class MergedPolicy {
     const EvaluatedValue argument = member(arguments, name);
     const Values texts = argument.size() != 0 ? argument.elements() : one_or_many(argument);
     for (std::size_t i = 0; i < texts.size(); ++i) {
-      const EvaluatedValue text = string_or(texts[i]).with_marks(argument.marks());
+      const EvaluatedValue text = with_marks(string_or(texts[i]), marks_of(argument));
       if (is_text(text, "")) continue;
       const SourceDocument document(
           text, joined({name, argument.size() != 0 ? "[" + std::to_string(i) + "]" : ""}),
@@ -48,7 +48,7 @@ class MergedPolicy {
   }
 
   void add_own(const EvaluatedValue& arguments) {
-    marks_ = marks_ | arguments.deep_marks();
+    marks_ = marks_ | deep_marks_of(arguments);
     add_head(string_or(member(arguments, "version"), "2012-10-17"), member(arguments, "policy_id"));
     std::set<std::string> sids;
     add_statements(
@@ -63,12 +63,13 @@ class MergedPolicy {
     for (std::size_t i = 0; i < statements_.size(); ++i)
       if (origins_[i] >= last_open_ || member(statements_[i], "Sid").is_null())
         certain.push_back(statements_[i]);
-    return object_of({{"Version", version_},
-                      {"Id", id_},
-                      {"Statement", is_known ? EvaluatedValue::tuple(statements_)
-                                             : OpenParts::with_elements(unknown_or_absent(),
-                                                                        std::move(certain))}})
-        .with_marks(marks_);
+    return with_marks(
+        object_of({{"Version", version_},
+                   {"Id", id_},
+                   {"Statement",
+                    is_known ? EvaluatedValue::tuple(statements_)
+                             : OpenParts::with_elements(unknown_or_absent(), std::move(certain))}}),
+        marks_);
   }
 
  private:
@@ -169,7 +170,7 @@ inline EvaluatedValue policy_document(const EvaluatedValue& arguments, bool wait
   const EvaluatedValue content = policy.content();
   const auto text = [&](const std::string& line) {
     if (waits || !content.is_wholly_known() || !arguments.is_wholly_known())
-      return EvaluatedValue::unknown(EvaluatedType::string()).with_json_content(content);
+      return Access::with_json_content(EvaluatedValue::unknown(EvaluatedType::string()), content);
     std::string out;
     append_policy(out, content, line);
     return EvaluatedValue::string(out);
@@ -180,11 +181,11 @@ inline EvaluatedValue policy_document(const EvaluatedValue& arguments, bool wait
 }  // namespace detail::aws_iam
 
 TFPP_INLINE Mocks with_iam_policy_documents(Mocks mocks, std::source_location where) {
-  mocks.add_mock({.kind = detail::Mock::Kind::data,
-                  .pattern = "aws_iam_policy_document",
-                  .where = where,
-                  .shipped = detail::aws_iam::policy_document,
-                  .is_optional = true});
+  detail::Access::add_mock(mocks, detail::Mock{.kind = detail::Mock::Kind::data,
+                                               .pattern = "aws_iam_policy_document",
+                                               .where = where,
+                                               .shipped = detail::aws_iam::policy_document,
+                                               .is_optional = true});
   return mocks;
 }
 

@@ -27,7 +27,7 @@ class SourceDocument {
             ", because its Statement is an object. Put that into a list."});
   }
 
-  [[nodiscard]] EvaluatedMarks marks() const noexcept { return content_.deep_marks(); }
+  [[nodiscard]] EvaluatedMarks marks() const noexcept { return deep_marks_of(content_); }
   /// Returns `Version`, `Id` or `Statement`.
   [[nodiscard]] EvaluatedValue operator[](std::string_view name) const {
     return in_any_case(content_, name);
@@ -56,9 +56,10 @@ class SourceDocument {
     }
     if (!parsed.value().is_object())
       fail({"The text of ", place_, " is not a JSON object. Pass a whole policy."});
-    EvaluationScope constants;
-    return evaluate_value(ValueReader(parsed.value(), {{}, {}, reading}), constants)
-        .value.with_marks(text.marks());
+    EvaluationHooks constants;
+    return with_marks(
+        evaluate_value(ValueReader(parsed.value(), {{}, {}, reading}), constants).value,
+        marks_of(text));
   }
 
   static bool is_object(const EvaluatedValue& value) {

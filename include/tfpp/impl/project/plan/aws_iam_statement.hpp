@@ -46,7 +46,7 @@ inline bool is_text(const EvaluatedValue& value, std::string_view text) {
 }
 
 /// Returns an unknown value that may also be empty, so that the policy omits it.
-inline EvaluatedValue unknown_or_absent() { return EvaluatedValue().with_open_kind(); }
+inline EvaluatedValue unknown_or_absent() { return Access::with_open_kind(EvaluatedValue()); }
 
 /// Returns an object without the members that are null or empty.
 inline EvaluatedValue object_of(Members members) {
@@ -87,14 +87,14 @@ class Strings {
       return EvaluatedValue::string(text);
     };
     for (EvaluatedValue& one : all_) {
-      const EvaluatedValue* const pieces = one.text_parts();
+      const EvaluatedValue* const pieces = Access::text_parts(one);
       if (pieces == nullptr) {
         one = replaced(one);
         continue;
       }
       TextParts parts;
       for (const EvaluatedValue& piece : pieces->elements())
-        parts.add(replaced(piece).with_marks(pieces->marks()));
+        parts.add(with_marks(replaced(piece), marks_of(*pieces)));
       one = parts.kept_in(one);
     }
     return *this;

@@ -42,7 +42,7 @@ inline bool computes_values(const Mock& mock) noexcept {
 }
 
 /// Lets the result of a mock's function refer to its own instance.
-struct MockScope final : EvaluationScope {
+struct MockScope final : EvaluationHooks {
   ReferencedValue value_of(const SyntaxNode& reference) override {
     const ReferenceSteps steps(reference);
     if (arguments == nullptr || root_kind(steps[0]) != AddressKind::self_ || !steps.is_name(1)) {
@@ -50,16 +50,16 @@ struct MockScope final : EvaluationScope {
       return {};
     }
     const EvaluatedValue* const given = evaluated_member(*arguments, steps[1]);
-    if (given != nullptr && (given->has_content() || given->known_content() != nullptr))
+    if (given != nullptr && (given->has_content() || Access::known_content(*given) != nullptr))
       return {*given, 1};
     // By its parts, each copy of the string is known to be the same.
     TextParts parts;
     EvaluatedValue piece;
-    if (given == nullptr) piece.leave_to_provider();
+    if (given == nullptr) Access::leave_to_provider(piece);
     parts.add(piece);
     const EvaluatedValue own =
-        parts.kept_in(EvaluatedValue::starting_with(""))
-            .with_marks(given == nullptr ? EvaluatedMarks::none : given->marks());
+        with_marks(parts.kept_in(EvaluatedValue::starting_with("")),
+                   given == nullptr ? EvaluatedMarks::none : marks_of(*given));
     return {unknown.try_emplace(std::string(steps[1]), own).first->second, 1};
   }
   [[nodiscard]] bool keeps_text_parts() const override { return arguments != nullptr; }
@@ -74,7 +74,7 @@ struct MockScope final : EvaluationScope {
 inline MockOutput evaluated_mock(const Value& value, const EvaluatedValue* arguments = nullptr) {
   MockScope scope;
   scope.arguments = arguments;
-  const EvaluatedArgument result = evaluate_value(ValueReader(value.node(), {}), scope);
+  const EvaluatedArgument result = evaluate_value(ValueReader(node_of(value), {}), scope);
   if (scope.has_reference) return {result.value, "Its values must not contain references."};
   return {result.value, result.ok() ? "" : result.problems.front().detail};
 }

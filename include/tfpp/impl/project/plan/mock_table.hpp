@@ -70,9 +70,9 @@ class MockTable {
 
   /// @param mocks must outlive this object
   explicit MockTable(const Mocks& mocks, Hiding hiding = Hiding::none)
-      : test_(mocks.settings()), hiding_(hiding) {
+      : test_(Access::settings(mocks)), hiding_(hiding) {
     std::unordered_map<std::string, std::size_t> counts;
-    for (const Mock& mock : mocks.all())
+    for (const Mock& mock : Access::all(mocks))
       for (const std::string& word : entries_.emplace_back(mock, entries_.size()).words())
         ++counts[word];
     for (Entry& entry : entries_) {
@@ -90,10 +90,10 @@ class MockTable {
                                                        : *rarest]
           .push_back(&entry);
     }
-    for (const TestSettings::Entry& passed : mocks.settings().providers)
-      providers_[passed.name] = passed.value.node().text();
-    for (const TestSettings::Entry& one : mocks.settings().configurations)
-      is_mocked_[one.name] = ValueReader(one.value.node(), {}).as_bool();
+    for (const TestSettings::Entry& passed : Access::settings(mocks).providers)
+      providers_[passed.name] = node_of(passed.value).text();
+    for (const TestSettings::Entry& one : Access::settings(mocks).configurations)
+      is_mocked_[one.name] = ValueReader(node_of(one.value), {}).as_bool();
   }
 
   /// Returns whether Terraform's test command knows its values later than an offline plan does.
@@ -159,7 +159,7 @@ class MockTable {
         (subject.kind != Mock::Kind::module || subject.called != nullptr))
       std::erase_if(found, [&](const Entry* entry) {
         return gives_computed(entry->mock) ||
-               (!entry->is_block() && subject.type == grammar::remote_state_type);
+               (!entry->is_block() && subject.type == remote_state_type);
       });
     if (found.empty()) return {};
     // Of the blocks of a test, only the strongest counts, and the outputs that it lacks are null.
@@ -210,7 +210,7 @@ class MockTable {
       }
       const Converted typed = fitted(entry.values, type, /*is_strict=*/true);
       if (!typed.ok()) entry.problem = typed.problem->about("The result");
-      return typed.value.with_marks(given.deep_marks());
+      return with_marks(typed.value, deep_marks_of(given));
     }
     return std::nullopt;
   }
@@ -462,7 +462,7 @@ class MockTable {
     AddressPattern pattern;
     std::tuple<bool, std::size_t, std::size_t> rank;
     std::string problem{};
-    bool has_call = calls_function(ValueReader(mock.values.node(), {}));
+    bool has_call = calls_function(ValueReader(node_of(mock.values), {}));
     EvaluatedValue values;
     EvaluatedValue arguments;
     std::map<std::string, Use> uses{};

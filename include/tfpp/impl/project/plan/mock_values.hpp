@@ -67,28 +67,28 @@ inline Converted fitted(const EvaluatedValue& value, const EvaluatedType& type,
     parts.push_back(std::move(part.value));
   }
   if (!is_object)
-    return convert(shaped_like(value, std::move(parts)).with_marks(value.marks()), type);
+    return convert(with_marks(shaped_like(value, std::move(parts)), marks_of(value)), type);
   std::vector<EvaluatedValue::Member> members;
   for (const EvaluatedType::Attribute& wanted : type.attributes()) {
     const std::size_t i = value.find(wanted.name);
     members.push_back(
         {wanted.name, i == value.size() ? EvaluatedValue::unknown(wanted.type) : parts[i]});
   }
-  return {EvaluatedValue::object(std::move(members)).with_marks(value.marks()), {}};
+  return {with_marks(EvaluatedValue::object(std::move(members)), marks_of(value)), {}};
 }
 
 /// Returns `value` with an empty collection for each unknown one, as a test makes them up.
 inline EvaluatedValue with_empty_collections(const EvaluatedValue& value) {
   const EvaluatedType& type = value.type();
   if (!value.is_known() && type.is_collection())
-    return convert(shaped_like(value, {}), type).value.with_marks(value.marks());
+    return with_marks(convert(shaped_like(value, {}), type).value, marks_of(value));
   if (!value.is_known() && type.is(EvaluatedKind::object))
-    return with_empty_collections(fitted(EvaluatedValue::object({}), type).value)
-        .with_marks(value.marks());
+    return with_marks(with_empty_collections(fitted(EvaluatedValue::object({}), type).value),
+                      marks_of(value));
   if (!value.has_content() || value.is_wholly_known()) return value;
   std::vector<EvaluatedValue> parts;
   for (const EvaluatedValue& part : value.elements()) parts.push_back(with_empty_collections(part));
-  return convert(shaped_like(value, std::move(parts)), type).value.with_marks(value.marks());
+  return with_marks(convert(shaped_like(value, std::move(parts)), type).value, marks_of(value));
 }
 
 /// Why a mock cannot give a value to an attribute. The text is empty if it can.
@@ -191,7 +191,7 @@ inline EvaluatedValue with_all_attributes(const EvaluatedValue& mock, const Eval
                          given == nullptr ? EvaluatedValue::unknown(attribute.type)
                                           : with_all_attributes(*given, attribute.type)});
     }
-    return EvaluatedValue::object(std::move(members)).with_marks(mock.marks());
+    return with_marks(EvaluatedValue::object(std::move(members)), marks_of(mock));
   }
   const EvaluatedType each = real.shared_element();
   if (!each.is(EvaluatedKind::object)) return mock;
@@ -199,7 +199,7 @@ inline EvaluatedValue with_all_attributes(const EvaluatedValue& mock, const Eval
   elements.reserve(mock.size());
   for (const EvaluatedValue& element : mock.elements())
     elements.push_back(with_all_attributes(element, each));
-  return shaped_like(mock, std::move(elements)).with_marks(mock.marks());
+  return with_marks(shaped_like(mock, std::move(elements)), marks_of(mock));
 }
 
 /// Returns the part of a mock for one of several nested objects: its own, or the one for all.

@@ -72,7 +72,7 @@ inline bool read_mocks(std::vector<Mock>& out, TestSettings& settings, const Blo
   const ValueReader values = block.get(is_default ? "defaults" : name);
   mock.values = values.is_null() ? Value(Object()) : values.to_value();
   mock.where = block.where();
-  mock.is_from_loaded_block = !block.node().is_built();
+  mock.is_from_loaded_block = !node_of(block).is_built();
   out.push_back(std::move(mock));
   return true;
 }

@@ -52,7 +52,7 @@ class NullableArguments {
       note_attributes(part, out);
       if (part.is_known() || value.type().is_sequence()) continue;
       bool& are_all = out.try_emplace(value.key(i), true).first->second;
-      are_all = are_all && part.is_left_to_provider();
+      are_all = are_all && Access::is_left_to_provider(part);
     }
   }
 
@@ -73,9 +73,9 @@ class NullableArguments {
         if (has_unknown_part(one)) known.erase(one.name);
     std::vector<std::string_view> names =
         nulls.nullable_names(block.block, tested_[&block.module], known);
-    if (block.block.label(0) == grammar::data_resource_type &&
-        std::ranges::count(names, grammar::data_resource_input) != 0)
-      names.push_back(grammar::data_resource_output);
+    if (block.block.label(0) == data_resource_type &&
+        std::ranges::count(names, data_resource_input) != 0)
+      names.push_back(data_resource_output);
     return names;
   }
 

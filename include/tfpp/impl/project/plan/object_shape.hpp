@@ -55,7 +55,7 @@ class ObjectShape {
   [[nodiscard]] bool may_have_defaults() const noexcept { return may_have_defaults_; }
 
   static EvaluatedValue marked(const EvaluatedValue& value, SchemaItem item) {
-    return item.is_sensitive() ? value.with_marks(EvaluatedMarks::sensitive) : value;
+    return item.is_sensitive() ? with_marks(value, EvaluatedMarks::sensitive) : value;
   }
 
   [[nodiscard]] SchemaTypes& types() const noexcept { return types_; }

@@ -217,8 +217,8 @@ class OfflinePlanner {
       if (block.row() == grammar::check_block) conditions_.check(module, block);
       if (block.row() == grammar::output_block) complete_output(module, block);
       if (block.row() != grammar::locals_block) continue;
-      block.for_each_argument(
-          [&](std::string_view name, const ValueReader&) { plan_.local(module, name); });
+      Access::for_each_argument(
+          block, [&](std::string_view name, const ValueReader&) { plan_.local(module, name); });
     }
   }
 
@@ -298,7 +298,7 @@ class OfflinePlanner {
         call.called == nullptr ? nullptr
                                : &variables_.try_emplace(call.called, *call.called).first->second;
     CheckProblems problems;
-    call.block.for_each_argument([&](std::string_view name, const ValueReader& value) {
+    Access::for_each_argument(call.block, [&](std::string_view name, const ValueReader& value) {
       if (grammar::find_argument(grammar::module_block, name) != nullptr) return;
       const Traced given = scope.evaluate(value);
       if (variables != nullptr && !given.causes.has(Causes::error))

@@ -36,7 +36,7 @@ class OfflineSession {
                 options.workspace,
                 MockTable(options.mocks),
                 is_staged,
-                &options.mocks.settings(),
+                &Access::settings(options.mocks),
                 options.allow_deferral,
                 options.ignore_imports,
                 options.unknown_workspace && options.workspace == OfflineOptions().workspace,
@@ -138,7 +138,7 @@ class OfflineSession {
     std::vector<EvaluatedValue::Member> members;
     for (const auto& [output, found] : *outputs_) {
       // The state keeps no null outputs, and its readers see no marks.
-      if (!found.value.is_null()) members.push_back({output, found.value.deeply_unmarked()});
+      if (!found.value.is_null()) members.push_back({output, deeply_unmarked(found.value)});
       state.causes.add(found.causes);
     }
     state.value = EvaluatedValue::object(std::move(members));
@@ -151,7 +151,7 @@ class OfflineSession {
   void judge_options(Plan& plan) const {
     Diagnostics problems = inputs_.mocks.problems(has_seen_all_, schemas_);
     problems.add(file_problems_);
-    if (!grammar::is_workspace_name(options_.workspace)) {
+    if (!is_workspace_name(options_.workspace)) {
       problems.add(to_diagnostic(
           {rules::unplanned, "Invalid workspace name",
            joined({"OfflineOptions::workspace is ", quoted_text(options_.workspace),

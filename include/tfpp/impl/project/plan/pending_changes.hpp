@@ -70,7 +70,7 @@ class PendingChanges {
   }
 
   void add(const Part& part) {
-    if (seen_.emplace(part.module, part.block.node(), part.value.node()).second)
+    if (seen_.emplace(part.module, node_of(part.block), node_of(part.value)).second)
       pending_.push_back(part);
   }
 

@@ -34,26 +34,25 @@ class PlanBackends {
 
   /// Checks an instance of a data source, if that reads another state.
   void check_reader(const Site& site, const PlannedObject& object) {
-    if (site.block.label(0) != grammar::remote_state_type) return;
+    if (site.block.label(0) != remote_state_type) return;
     const PlannedAttribute* const backend =
         find_attribute(object.attributes, grammar::backend_block.name);
     if (backend == nullptr || !backend->shown.has_content() ||
         backend->shown.kind() != EvaluatedKind::string)
       return;
-    const grammar::BackendRow* const row = grammar::find_backend(backend->shown.as_string());
-    const PlannedAttribute* const given =
-        find_attribute(object.attributes, grammar::remote_state_config);
+    const BackendRow* const row = find_backend(backend->shown.as_string());
+    const PlannedAttribute* const given = find_attribute(object.attributes, remote_state_settings);
     const EvaluatedValue config = given == nullptr ? EvaluatedValue::null() : given->shown;
     if (row == nullptr ||
         (!config.is_null() && !(config.has_content() && grammar::has_keys(config.kind()))))
       return;
     for (std::size_t i = 0; i < config.size(); ++i) {
-      check_name(row->type, config.key(i), config.marks(), site, part_of(site.block));
+      check_name(row->type, config.key(i), marks_of(config), site, part_of(site.block));
       const EvaluatedValue& inner = config.elements()[i];
       for (std::size_t j = 0;
            inner.has_content() && grammar::has_keys(inner.kind()) && j < inner.size(); ++j)
         check_name(joined({row->type, ".", config.key(i)}), inner.key(j),
-                   config.marks() | inner.marks(), site, part_of(site.block));
+                   marks_of(config) | marks_of(inner), site, part_of(site.block));
     }
     for (std::string_view required = row->required; !required.empty();) {
       const std::string_view name = grammar::take_word(required);

@@ -76,7 +76,7 @@ class PlanConditions {
     if (!holds.has_content()) return undecided(scope, block, condition.causes);
     if (holds.as_bool()) return Status::pass;
     const EvaluatedValue message = convert(text, EvaluatedType::string()).value;
-    const bool is_shown = message.has_content() && message.marks() == EvaluatedMarks::none &&
+    const bool is_shown = message.has_content() && marks_of(message) == EvaluatedMarks::none &&
                           scope.spend(message.weight());
     messages.emplace_back(is_shown ? trimmed(message.as_string())
                                    : "The error message is sensitive or unknown.");

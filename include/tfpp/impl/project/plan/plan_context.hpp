@@ -35,13 +35,13 @@ class PlanContext : public RootFolders, public InstanceTree {
   }
 
   const PlanExpression& expression(const ValueReader& value, TextRole role) {
-    return expressions_.try_emplace(value.node(), value.node().text(), role).first->second;
+    return expressions_.try_emplace(node_of(value), node_of(value).text(), role).first->second;
   }
 
   /// Returns the type that an output of a module has whatever its inputs are, as far as it is
   /// known.
   const EvaluatedType& output_type(const CheckedModule& module, const BlockView& block) {
-    const auto [known, is_new] = output_types_.try_emplace(block.node());
+    const auto [known, is_new] = output_types_.try_emplace(node_of(block));
     if (!is_new) return known->second;
     TypedValues& tree =
         typed_.try_emplace(&module, module, root_folders, /*is_root=*/false, ignored_)

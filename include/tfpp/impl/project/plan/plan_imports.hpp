@@ -71,7 +71,7 @@ class PlanImports {
       scope_.plan().findings.warn(
           "Import is not known",
           text::printable(
-              joined({source.place().name, " is unknown: ", found.causes.text(),
+              joined({place_of(source).name, " is unknown: ", found.causes.text(),
                       ". Terraform refuses that, unless the provider plans the value."})),
           scope_.site(), part_of(source));
     }
@@ -85,7 +85,7 @@ class PlanImports {
     if (auto problem = check_import_id(id, scope_.plan().root_module.is_for_opentofu()))
       scope_.report(*std::move(problem), block.get("id"), id);
     if (scope_.plan().root_module.is_for_opentofu() &&
-        has_mark(id.marks(), EvaluatedMarks::sensitive))
+        has_mark(marks_of(id), EvaluatedMarks::sensitive))
       scope_.report({rules::invalid_import_id, "id is sensitive; wrap it in nonsensitive."},
                     block.get("id"), id);
   }
@@ -138,7 +138,7 @@ class PlanImports {
   std::string key_of(const SyntaxNode& node) {
     const Evaluated key =
         TreeEvaluator(to_.source(), scope_, scope_.plan().findings.budget()).evaluate(node);
-    if (key.ok() && key.value.has_content() && key.value.marks() == EvaluatedMarks::none) {
+    if (key.ok() && key.value.has_content() && marks_of(key.value) == EvaluatedMarks::none) {
       if (key.value.kind() == EvaluatedKind::string)
         return InstanceAddress::text_key(key.value.as_string());
       if (const std::optional<std::size_t> index = InstanceList::count_of(key.value))

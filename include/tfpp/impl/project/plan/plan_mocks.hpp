@@ -39,7 +39,7 @@ class TestValues final : private ForwardingScope {
   TestValues(const TestSettings& test, const RootValues& files, ModuleFacts& root)
       : ForwardingScope(root.scope), files_(files) {
     for (const TestSettings::Entry& one : test.declarations) {
-      const ValueReader declared(one.value.node(), {});
+      const ValueReader declared(node_of(one.value), {});
       const ValueReader given = files.get(one.name) ? files.get(one.name) : declared["default"];
       values_[one.name] =
           root.module.constraint(declared["type"])
@@ -50,7 +50,7 @@ class TestValues final : private ForwardingScope {
       auto next = values_;
       for (const TestSettings::Entry& one : test.variables)
         if (one.is_of_run == is_of_run)
-          next[one.name] = evaluate_value(ValueReader(one.value.node(), {}), *this).value;
+          next[one.name] = evaluate_value(ValueReader(node_of(one.value), {}), *this).value;
       values_ = std::move(next);
     }
   }
@@ -160,9 +160,8 @@ class PlanMocks {
         if (value.is_null() && type.is(EvaluatedKind::object))
           return {joined({"terraform test refuses null for the object ", name, "."}), true};
       }
-      if (is_own && schema && schema.name() == grammar::remote_state_type &&
-          name == grammar::remote_state_outputs && value.has_content() &&
-          !grammar::has_keys(value.kind()))
+      if (is_own && schema && schema.name() == remote_state_type && name == remote_state_outputs &&
+          value.has_content() && !grammar::has_keys(value.kind()))
         return {"The outputs of a state must be an object."};
       if (schema)
         return misfit(schema, name, value, shape.types(), is_own && shape.may_have_defaults(),
@@ -176,7 +175,7 @@ class PlanMocks {
       // An override is not converted to the type of the output.
       if (!is_own) return {};
       const Converted typed =
-          called->constraint(output.get("type")).convert(value.with_marks(declared_marks(output)));
+          called->constraint(output.get("type")).convert(with_marks(value, declared_marks(output)));
       if (!typed.ok()) return {wrong_output_type(output, typed).detail};
       return {shape_misfit(value, plan.output_type(*called, output), std::string(name))};
     }

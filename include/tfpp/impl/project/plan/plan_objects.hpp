@@ -47,7 +47,7 @@ class PlanObject {
     }
     if (result.value.is_wholly_known()) return result;
     if (given == nullptr && (item.is_computed() || !block_.block.get(name)))
-      result.value.leave_to_provider();
+      Access::leave_to_provider(result.value);
     if (result.causes.flags == 0 || (!item && given != nullptr && given->shown.is_known()))
       result.causes.add(cause(name, given == nullptr ? "" : first_unknown_in(result.value)));
     if (given != nullptr && (!item || item.is_block() || item.is_nested_attribute()))
@@ -85,11 +85,11 @@ class PlanObject {
   [[nodiscard]] std::function<void(SchemaItem, EvaluatedValue&)> origins() const {
     Traced computed{{}, cause({})};
     plan_.inputs.notes.record(computed);
-    return [this, shared = computed.value.origin()](SchemaItem item, EvaluatedValue& value) {
-      if (value.is_known() || value.origin() != 0) return;
+    return [this, shared = Access::origin(computed.value)](SchemaItem item, EvaluatedValue& value) {
+      if (value.is_known() || Access::origin(value) != 0) return;
       const PlannedAttribute* const given = find_attribute(object_.attributes, item.name());
       if (given == nullptr ? !item.is_computed() : given->causes.flags == 0) return;
-      if (given == nullptr && item.name() != "id") return value.set_origin(shared);
+      if (given == nullptr && item.name() != "id") return Access::set_origin(value, shared);
       Traced own{value, given != nullptr ? given->causes : cause("id")};
       plan_.inputs.notes.record(own);
       value = std::move(own.value);
@@ -153,7 +153,7 @@ class PlanObject {
         plan_.data_arguments.insert(one.shown.as_string());
       // The mock may have a copy of this string, which only the same parts show.
       const PlannedAttribute* const first = find_attribute(arguments, one.name);
-      if (first != nullptr && first->shown.text_parts() != nullptr) one = *first;
+      if (first != nullptr && Access::text_parts(first->shown) != nullptr) one = *first;
     }
     object_.attributes = std::move(given);
     object_.nested_defaults = body.nested_defaults();
@@ -176,14 +176,14 @@ class PlanObject {
     Causes arguments;
     for (const PlannedAttribute& one : given) arguments.add(one.causes);
     for (PlannedAttribute& one : given) {
-      if (one.shown.json_content() == nullptr || one.causes.flags != 0) continue;
+      if (Access::json_content(one.shown) == nullptr || one.causes.flags != 0) continue;
       one.causes = cause(one.name);
       if (!arguments.notes.empty()) one.causes.notes = arguments.notes;
     }
   }
 
   void warn_of_null_outputs(const PlannedBody::Attributes& given) const {
-    if (find_attribute(given, grammar::remote_state_outputs) != nullptr ||
+    if (find_attribute(given, remote_state_outputs) != nullptr ||
         !plan_.findings.is_new("null outputs " + block_.site().address()))
       return;
     plan_.findings.warn("Mocked state has no outputs",
@@ -226,20 +226,19 @@ class PlanObject {
   [[nodiscard]] PlannedBody::Attributes built_in(const PlannedBody::Attributes& given) const {
     if (block_.is_data()) {
       const Traced* const state = known_state();
-      if (state == nullptr || find_attribute(given, grammar::remote_state_outputs) != nullptr)
-        return {};
-      return {{grammar::remote_state_outputs, state->value, state->value, state->causes}};
+      if (state == nullptr || find_attribute(given, remote_state_outputs) != nullptr) return {};
+      return {{remote_state_outputs, state->value, state->value, state->causes}};
     }
-    if (find_attribute(given, grammar::data_resource_output) != nullptr) return {};
+    if (find_attribute(given, data_resource_output) != nullptr) return {};
     // A test makes up null for an attribute of any type.
     if (object_.is_made_up)
-      return {{grammar::data_resource_output, EvaluatedValue::null(), EvaluatedValue::null()}};
+      return {{data_resource_output, EvaluatedValue::null(), EvaluatedValue::null()}};
     // The output of `terraform_data` is unknown until apply, but has the type of the input.
-    const PlannedAttribute* const input = find_attribute(given, grammar::data_resource_input);
+    const PlannedAttribute* const input = find_attribute(given, data_resource_input);
     const EvaluatedValue value = input == nullptr ? EvaluatedValue::null() : input->referenced;
     const EvaluatedValue output = value.is_null() ? EvaluatedValue::null(value.type())
                                                   : EvaluatedValue::unknown(value.type());
-    constexpr std::string_view name = grammar::data_resource_output;
+    constexpr std::string_view name = data_resource_output;
     return {{name, output, output, output.is_known() ? Causes() : cause(name)}};
   }
 
@@ -253,8 +252,7 @@ class PlanObject {
   /// Adds the members of `weaker` that the outputs of a state lack.
   static void add_outputs(PlannedBody::Attributes& given, const EvaluatedValue& weaker,
                           const Causes& causes) {
-    const auto outputs =
-        std::ranges::find(given, grammar::remote_state_outputs, &PlannedAttribute::name);
+    const auto outputs = std::ranges::find(given, remote_state_outputs, &PlannedAttribute::name);
     if (outputs == given.end() || !outputs->referenced.has_content()) return;
     std::vector<EvaluatedValue::Member> members;
     for (const EvaluatedValue* all : {&weaker, &std::as_const(outputs->referenced)}) {
@@ -274,8 +272,7 @@ class PlanObject {
 
   /// A state's outputs go over the `defaults` of its reader.
   static void add_default_outputs(PlannedBody::Attributes& given) {
-    if (const PlannedAttribute* const defaults =
-            find_attribute(given, grammar::remote_state_defaults))
+    if (const PlannedAttribute* const defaults = find_attribute(given, remote_state_defaults))
       add_outputs(given, defaults->referenced, defaults->causes);
   }
 
@@ -318,7 +315,7 @@ class PlanObject {
                 name.empty() ? "" : ".", name,
                 evaluated_member(object_.mock, name) == nullptr ? "" : parts});
     if (const EvaluatedValue* const mocked = evaluated_member(object_.mock, name);
-        mocked != nullptr && !mocked->is_known() && mocked->known_content() == nullptr &&
+        mocked != nullptr && !mocked->is_known() && Access::known_content(*mocked) == nullptr &&
         block_.is_resource())
       return notes.cause(Causes::late, what + " is mocked with override_during = apply");
     if (!block_.schema && (name.empty() || find_attribute(object_.attributes, name) != nullptr))
@@ -372,7 +369,7 @@ class PlanObject {
     }
     // A `List` may stand for a set and a string for a number, but not in the override of a test.
     if (mocked != nullptr && PlanMocks(plan_).overrides(site()))
-      return {mocked->with_marks(declared_marks(declared)), result.causes};
+      return {with_marks(*mocked, declared_marks(declared)), result.causes};
     if (mocked != nullptr && declared) {
       const EvaluatedType type = plan_.output_type(*block_.called, declared);
       result.value = with_all_attributes(result.value, type);
@@ -386,9 +383,9 @@ class PlanObject {
           result.value = same.value;
       }
     }
-    result.value = block_.called->constraint(declared.get("type"))
-                       .convert(result.value)
-                       .value.with_marks(declared_marks(declared));
+    result.value =
+        with_marks(block_.called->constraint(declared.get("type")).convert(result.value).value,
+                   declared_marks(declared));
     return result;
   }
 

@@ -27,7 +27,7 @@ class PlanProviders {
     add_module(plan_.root());
     std::vector<ResourceChange> out = writer_.written().changes;
     out.insert(out.end(), uncounted_.begin(), uncounted_.end());
-    std::set<std::string> known{"", std::string(grammar::built_in_provider)};
+    std::set<std::string> known{"", std::string(built_in_provider)};
     for (const ResourceChange& one : out) known.insert(one.provider);
     for (const auto* objects : {&plan.changes, &plan.reads}) {
       for (const ResourceChange& object : *objects) {
@@ -80,8 +80,8 @@ class PlanProviders {
       attributes = PlannedBody(scope, shape).attributes(block.block, block.schema, {});
       // No other part of a plan has ephemeral values, so messages know only the other mark.
       for (PlannedAttribute& one : attributes)
-        if (has_mark(one.shown.deep_marks(), EvaluatedMarks::ephemeral))
-          one.shown = one.shown.with_marks(EvaluatedMarks::sensitive);
+        if (has_mark(deep_marks_of(one.shown), EvaluatedMarks::ephemeral))
+          one.shown = with_marks(one.shown, EvaluatedMarks::sensitive);
     }
     writer_.resources.push_back(&block);
   }

@@ -32,7 +32,8 @@ class PlanReport {
   /// Returns false once the budget is exhausted.
   bool spend(std::size_t steps, const Site& site) {
     if (budget_.spend(steps) && !budget_.is_exhausted()) return true;
-    refuse(budget_.has_stopped_for_stack() ? too_deep : "Planning takes more than 50,000,000 steps",
+    refuse(Access::has_stopped_for_stack(budget_) ? too_deep
+                                                  : "Planning takes more than 50,000,000 steps",
            site);
     return false;
   }

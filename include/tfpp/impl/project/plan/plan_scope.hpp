@@ -39,7 +39,7 @@ class PlanScope final : public InstanceScope {
     const bool is_repeated = site().owner != nullptr && site().owner->list.all.size() > 1;
     auto* const invariants = is_repeated ? &plan_.planned(*site().owner).invariants : nullptr;
     if (is_repeated) {
-      const auto known = invariants->find(value.node());
+      const auto known = invariants->find(node_of(value));
       if (known != invariants->end()) return known->second;
     }
     reads_instance_ = is_partial_ = false;
@@ -55,7 +55,7 @@ class PlanScope final : public InstanceScope {
                                      "levels, 67,108,864 parts and numbers up to 2^4096"));
       warn_of(result.causes, value);
     }
-    if (is_repeated && !reads_instance_) invariants->emplace(value.node(), result);
+    if (is_repeated && !reads_instance_) invariants->emplace(node_of(value), result);
     return result;
   }
 
@@ -66,7 +66,7 @@ class PlanScope final : public InstanceScope {
   /// Reports a problem with an argument.
   /// @param value its value, which decides whether the message may quote anything
   void report(Finding finding, const ValueReader& at, const EvaluatedValue& value = {}) {
-    const bool is_secret = has_secret_ || value.deep_marks() != EvaluatedMarks::none;
+    const bool is_secret = has_secret_ || deep_marks_of(value) != EvaluatedMarks::none;
     plan_.findings.add(std::move(finding), site(), part_of(at), is_secret);
   }
 
@@ -93,8 +93,8 @@ class PlanScope final : public InstanceScope {
     Resolved resolved = looked_up(reference);
     if (resolved.found.causes.has(Causes::partial)) complete_mock(resolved.found);
     const EvaluatedValue& value = resolved.found.value;
-    has_secret_ = has_secret_ || value.deep_marks() != EvaluatedMarks::none;
-    if (value.origin() == 0 || !is_instance_value(reference))
+    has_secret_ = has_secret_ || deep_marks_of(value) != EvaluatedMarks::none;
+    if (Access::origin(value) == 0 || !is_instance_value(reference))
       plan_.inputs.notes.record(resolved.found);
     note_causes(resolved.found, reference, resolved.steps);
     return {std::move(resolved.found.value), resolved.steps};
@@ -152,7 +152,7 @@ class PlanScope final : public InstanceScope {
                                            : joined({"fileset meets ", quoted_text(entry),
                                                      ", a broken link or a special file"})));
     }
-    causes_.add(grammar::is_impure_function(function)
+    causes_.add(is_impure_function(function)
                     ? notes.cause(Causes::late, joined({function, " is called during apply"}))
                     : notes.offline(joined({"tfpp cannot compute this call of ", function})));
   }
@@ -212,8 +212,8 @@ class PlanScope final : public InstanceScope {
     if (depth == EvaluatedValue::max_depth || !plan_.findings.has_stack(depth, site()) ||
         !budget().spend())
       return {};
-    if (value.node().is_object()) return object(value, depth);
-    if (value.node().is_list()) {
+    if (node_of(value).is_object()) return object(value, depth);
+    if (node_of(value).is_list()) {
       Traced all;
       std::vector<EvaluatedValue> elements;
       for (const ValueReader element : value) elements.push_back(part(element, depth, all));
@@ -248,14 +248,14 @@ class PlanScope final : public InstanceScope {
       if (content.value.is_wholly_known()) content.causes = {};
       is_valid = is_valid && key.ok() && !key.value.is_null();
       is_known = is_known && key.value.has_content();
-      marks = marks | key.value.marks();
+      marks = marks | marks_of(key.value);
       if (content.causes.has(Causes::error)) keys.causes.flags |= Causes::error;
       causes.add(content.causes);
       if (is_known) members.push_back({key.value.as_string(), std::move(content.value)});
     }
     const std::size_t count = members.size();
     Traced all = std::move(keys);
-    if (is_known) all = {EvaluatedValue::object(std::move(members)).with_marks(marks), causes};
+    if (is_known) all = {with_marks(EvaluatedValue::object(std::move(members)), marks), causes};
     // The evaluator of documents has the rules for invalid and repeated keys.
     if (!is_valid || (all.value.is_known() && all.value.size() != count)) {
       for (const ValueProblem& problem : evaluate_value(value, *this, budget()).problems)
@@ -273,10 +273,11 @@ class PlanScope final : public InstanceScope {
     odd_entry_.clear();
     argument_ = value;
     BudgetShare share(budget(), PlanReport::most_expression_steps);
-    const bool is_whole_share = share.budget().left() == PlanReport::most_expression_steps;
+    const bool is_whole_share = Access::left(share.budget()) == PlanReport::most_expression_steps;
     Evaluated found =
-        tfpp::evaluate(source.parsed().tree(), source.source(), *this, share.budget());
-    if (share.budget().has_stopped_for_stack()) plan_.findings.refuse(PlanReport::too_deep, site());
+        detail::evaluate(source.parsed().tree(), source.source(), *this, share.budget());
+    if (Access::has_stopped_for_stack(share.budget()))
+      plan_.findings.refuse(PlanReport::too_deep, site());
     current_ = nullptr;
     if (is_whole_share && share.budget().is_exhausted()) {
       constexpr std::string_view reason = "An expression takes more than 8,000,000 steps";
@@ -287,7 +288,7 @@ class PlanScope final : public InstanceScope {
       return Traced::failed();
     }
     Traced result{std::move(found.value), std::move(causes_)};
-    has_secret_ = has_secret_ || result.value.deep_marks() != EvaluatedMarks::none;
+    has_secret_ = has_secret_ || deep_marks_of(result.value) != EvaluatedMarks::none;
     for (const EvaluationProblem& problem : found.problems) {
       if (problem.cause == Cause::missing_file && plan_.inputs.allows_missing_files) {
         result.causes.add(plan_.inputs.notes.offline(

@@ -40,7 +40,7 @@ class PlanTree final : public PlanContext {
 
   std::optional<Traced> stand_in(BlockInstances& block, const SyntaxNode& /*reference*/) override {
     if (block.block.row() != grammar::ephemeral_block) return std::nullopt;
-    return Traced{EvaluatedValue().with_marks(EvaluatedMarks::ephemeral),
+    return Traced{with_marks(EvaluatedValue(), EvaluatedMarks::ephemeral),
                   inputs.notes.offline(block.site().address() + " is opened by its provider")};
   }
 

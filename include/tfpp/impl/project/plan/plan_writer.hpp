@@ -76,14 +76,14 @@ struct PlanWriter {
  private:
   static bool has_partial_text(const EvaluatedValue& value) {
     if (value.is_wholly_known()) return false;
-    return value.known_content() != nullptr ||
+    return Access::known_content(value) != nullptr ||
            std::ranges::any_of(value.elements(), has_partial_text);
   }
 
   /// The secrets of another root have lost their marks, so any text may hold one.
   [[nodiscard]] std::shared_ptr<const EvaluatedValue> kept(const EvaluatedValue& value) const {
     return std::make_shared<const EvaluatedValue>(
-        plan.inputs.reads_secrets ? value.with_marks(EvaluatedMarks::sensitive) : value);
+        plan.inputs.reads_secrets ? with_marks(value, EvaluatedMarks::sensitive) : value);
   }
 
   static void text(ValueSink& sink, std::string_view key, std::string_view value) {
@@ -205,8 +205,8 @@ struct PlanWriter {
   static void emit_plain_arguments(ValueSink& sink, const BlockView& block) {
     sink.key(without_schema_member);
     sink.begin_object();
-    block.for_each_argument([&](std::string_view name, const ValueReader& value) {
-      if (value.place().is_data || name == "tags" || name == "labels") flag(sink, name, true);
+    Access::for_each_argument(block, [&](std::string_view name, const ValueReader& value) {
+      if (place_of(value).is_data || name == "tags" || name == "labels") flag(sink, name, true);
     });
     sink.end_object();
   }

@@ -39,7 +39,7 @@ class PlannedBody {
     Attributes out;
     std::map<std::string_view, Blocks> types;
     for (const BlockView& part : {body, body.block(grammar::schema_escape_block.name)}) {
-      part.for_each_argument([&](std::string_view name, const ValueReader& value) {
+      Access::for_each_argument(part, [&](std::string_view name, const ValueReader& value) {
         if (grammar::find_argument(part.row(), name) != nullptr) return;
         if (!schema) return add_as_written(out, name, value);
         if (const SchemaItem item = schema[name])
@@ -71,7 +71,7 @@ class PlannedBody {
   /// Reports the required arguments that are null whatever the variables are. A provider refuses
   /// those even in a block without instances.
   void validate(const BlockView& body, SchemaItem schema) {
-    body.for_each_argument([&](std::string_view name, const ValueReader& value) {
+    Access::for_each_argument(body, [&](std::string_view name, const ValueReader& value) {
       if (schema[name].is_required() && grammar::find_argument(body.row(), name) == nullptr &&
           scope_.module().facts.scope.evaluate(value).value.is_null())
         report_null(schema, schema[name], value, Severity::error);
@@ -161,7 +161,7 @@ class PlannedBody {
       if (is_refused(given.value, item.name(), source)) return;
       // In an attribute of any type, a null keeps its type and its marks.
       const bool is_plain =
-          given.value.type().is_dynamic() && given.value.marks() == EvaluatedMarks::none;
+          given.value.type().is_dynamic() && marks_of(given.value) == EvaluatedMarks::none;
       if (is_plain || !type.is_dynamic() || item.is_computed()) return;
     }
     if (!type.is_dynamic() && scope_.spend(given.value.weight())) {
@@ -174,7 +174,7 @@ class PlannedBody {
       }
       given.value = std::move(result.value);
     }
-    if (body.name() == grammar::remote_state_type && !is_read_later())
+    if (body.name() == remote_state_type && !is_read_later())
       check_reader(item.name(), given.value, source);
     EvaluatedValue unset = EvaluatedValue::null();
     if (item.is_nested_attribute()) given.value = with_computed(given.value, item, mock, unset);
@@ -189,11 +189,11 @@ class PlannedBody {
     const CheckedModule& module = scope_.module().facts.module;
     if (name != grammar::backend_block.name || !value.has_content() ||
         value.as_string() == grammar::cloud_block.name ||
-        grammar::is_backend(value.as_string(),
-                            !module.target() || !module.has(grammar::removed_backends_since)))
+        is_backend(value.as_string(),
+                   !module.target() || !module.has(grammar::removed_backends_since)))
       return;
     scope_.report({rules::remote_state, "Invalid backend configuration",
-                   joined({"There is no backend ", shown_text(value.as_string(), value.marks()),
+                   joined({"There is no backend ", shown_text(value.as_string(), marks_of(value)),
                            ". Expected a type such as local, s3, gcs or azurerm."})},
                   source, value);
   }
@@ -246,7 +246,7 @@ class PlannedBody {
     const EvaluatedValue result = convert(shaped_like(value, parts), value.type()).value;
     if (result.kind() == EvaluatedKind::set) masks = in_order_of(result, parts, masks);
     if (result.has_content()) unset = shaped_like(result, std::move(masks));
-    return result.with_marks(value.marks());
+    return with_marks(result, marks_of(value));
   }
 
   /// Returns the masks of `parts` in the order that those have in `set`.
@@ -274,9 +274,9 @@ class PlannedBody {
     const auto is_write_only = [&](EvaluatedMarks marks) {
       return is_stored() && has_mark(marks, EvaluatedMarks::ephemeral);
     };
-    if (given.value.is_null() || is_write_only(given.value.marks())) return;
-    if (is_write_only(given.value.deep_marks())) given.value = {};
-    const EvaluatedValue unknown = EvaluatedValue().with_marks(given.value.marks());
+    if (given.value.is_null() || is_write_only(marks_of(given.value))) return;
+    if (is_write_only(deep_marks_of(given.value))) given.value = {};
+    const EvaluatedValue unknown = with_marks(EvaluatedValue(), marks_of(given.value));
     out.push_back({name, given.value, keeps_its_type(given.value) ? given.value : unknown,
                    std::move(given.causes)});
   }
@@ -285,14 +285,13 @@ class PlannedBody {
   static bool keeps_its_type(const EvaluatedValue& value) {
     if (!value.has_content() || value.kind() != EvaluatedKind::string) return false;
     const std::string& text = value.as_string();
-    return !grammar::converts_to_number(text) && !grammar::converts_to_true(text) &&
-           !grammar::converts_to_false(text);
+    return !converts_to_number(text) && !converts_to_true(text) && !converts_to_false(text);
   }
 
   /// Returns whether a JSON value cannot be evaluated as data, because it has a `dynamic` block, a
   /// repeated block type or a comment that looks like a template.
   static bool is_body_only(const ValueReader& value) {
-    if (value.place().is_data) return false;
+    if (place_of(value).is_data) return false;
     for (const ValueReader element : value)
       if (is_body_only(element)) return true;
     std::set<std::string_view> names;
@@ -357,8 +356,8 @@ class PlannedBody {
     --depth_;
     for (PlannedAttribute& attribute : given) {
       found.causes.add(attribute.causes);
-      attribute.shown = attribute.shown.with_marks(marks);
-      attribute.referenced = attribute.referenced.with_marks(marks);
+      attribute.shown = with_marks(attribute.shown, marks);
+      attribute.referenced = with_marks(attribute.referenced, marks);
     }
     std::vector<std::string_view> defaults;
     EvaluatedValue shown = shape_.shown(found.item, given, defaults);
@@ -380,17 +379,18 @@ class PlannedBody {
       scope_.report(std::move(*problem), source, all);
     // The blocks take the marks of the collection.
     if (all.size() != 0)
-      is_refused(EvaluatedValue::boolean(true).with_marks(all.marks()), dynamic.label(0), source);
+      is_refused(with_marks(EvaluatedValue::boolean(true), marks_of(all)), dynamic.label(0),
+                 source);
     const bool has_size = all.has_content();
     if (!has_size || !all.has_known_order()) found.causes.add(each.causes);
     found.lacks_size = found.lacks_size || !has_size;
-    found.marks = found.marks | all.marks();
+    found.marks = found.marks | marks_of(all);
     found.is_known = found.is_known && has_size && (all.has_known_order() || found.is_set()) &&
                      (found.item || !dynamic.get("labels"));
     // Terraform evaluates each block, even if it cannot be placed among the others.
     bool is_named = has_size;
     for (std::size_t i = 0; is_named && i < all.size(); ++i) {
-      scope_.with_iterator(iterator_of(dynamic.node()), {iterator_at(all, i), each.causes}, [&] {
+      scope_.with_iterator(iterator_of(node_of(dynamic)), {iterator_at(all, i), each.causes}, [&] {
         const ValueReader name = dynamic.get("labels")[0];
         const EvaluatedValue label =
             name ? convert(scope_.evaluate(name).value, EvaluatedType::string()).value
@@ -399,7 +399,7 @@ class PlannedBody {
         found.is_known = found.is_known && is_named;
         if (is_named)
           add(found, label.as_string(), dynamic.block(grammar::dynamic_content_block.name),
-              all.marks());
+              marks_of(all));
       });
     }
   }
@@ -421,7 +421,7 @@ class PlannedBody {
     std::vector<EvaluatedValue> certain;
     certain.reserve(found.shown.size());
     for (EvaluatedValue::Member& block : found.shown) certain.push_back(std::move(block.value));
-    out.shown = OpenParts::with_elements(out.shown, std::move(certain)).with_marks(found.marks);
+    out.shown = with_marks(OpenParts::with_elements(out.shown, std::move(certain)), found.marks);
     return out;
   }
 

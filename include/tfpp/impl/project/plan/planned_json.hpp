@@ -19,7 +19,7 @@ struct PlannedJson {
     const EvaluatedValue& value = json.planned;
     const bool is_marked = json.part == Part::unknown
                                ? !can_be_written(value)
-                               : has_mark(value.marks(), EvaluatedMarks::sensitive);
+                               : has_mark(marks_of(value), EvaluatedMarks::sensitive);
     const bool is_single = !value.has_content() || value.type().is_primitive();
     if (json.part != Part::known && (is_marked || is_single)) return sink.boolean(is_marked);
     if (value.is_null() || !can_be_written(value)) return sink.null();
@@ -54,7 +54,7 @@ struct PlannedJson {
   [[nodiscard]] bool is_left_out() const {
     if (part == Part::known) return !can_be_written(planned);
     if (part == Part::unknown) return can_be_wholly_written(planned);
-    return !has_mark(planned.deep_marks(), EvaluatedMarks::sensitive);
+    return !has_mark(deep_marks_of(planned), EvaluatedMarks::sensitive);
   }
 };
 

@@ -24,7 +24,7 @@ class TestComparison {
   TestComparison(const OfflineOptions& options, const PlanInputs& inputs,
                  const LoadedDirectory& module, const RemoteStates& states)
       : options_(options), inputs_(inputs), module_(module), states_(states) {
-    const TestSettings& test = options.mocks.settings();
+    const TestSettings& test = Access::settings(options.mocks);
     for (const TestSettings::Entry& one : test.variables) set_by_test_.insert(one.name);
     for (const TestSettings::Entry& one : test.declarations) declared_by_test_.insert(one.name);
   }
@@ -32,7 +32,7 @@ class TestComparison {
   /// Adds a warning for each difference, or replaces a plan that the test would not fail.
   void complete(Plan& plan) const {
     if (!plan.ok) plan_without_types(plan);
-    if (plan.ok || options_.mocks.settings().only_plans) plan_as_test(plan);
+    if (plan.ok || Access::settings(options_.mocks).only_plans) plan_as_test(plan);
     if (plan.ok) plan_without_computed(plan);
     warn_of_choices(plan);
     warn_of_tuples(plan);
@@ -74,7 +74,7 @@ class TestComparison {
              !one.violates(rules::invalid_for_each_argument, rules::unsupported_attribute);
     };
     const auto is_block = [](const Mock& mock) { return mock.origin != Mock::Origin::call; };
-    if (std::ranges::none_of(options_.mocks.all(), is_block) ||
+    if (std::ranges::none_of(Access::all(options_.mocks), is_block) ||
         std::ranges::any_of(plan.diagnostics, is_certain))
       return;
     Plan later = planned_again(MockTable::Hiding::untyped);
@@ -94,7 +94,7 @@ class TestComparison {
   void plan_as_test(Plan& plan) const {
     const std::optional<Target> target = options_.target ? options_.target : loaded_target(module_);
     if ((target && !is_terraform(target)) ||
-        std::ranges::none_of(options_.mocks.all(), MockTable::is_early))
+        std::ranges::none_of(Access::all(options_.mocks), MockTable::is_early))
       return;
     const std::set<std::string_view> known(plan.left_out.begin(), plan.left_out.end());
     Plan later = planned_again(MockTable::Hiding::early);
@@ -125,7 +125,7 @@ class TestComparison {
       return MockTable::gives_computed(mock) ||
              (mock.origin == Mock::Origin::call && !states_.empty());
     };
-    if (std::ranges::none_of(options_.mocks.all(), may_hide)) return;
+    if (std::ranges::none_of(Access::all(options_.mocks), may_hide)) return;
     const auto is_late = [](const Diagnostic& one) {
       return one.cause == Cause::late_instances || one.cause == Cause::late_reads;
     };
@@ -169,9 +169,9 @@ class TestComparison {
       path = path.substr(0, path.find_last_not_of("/.") + 1);
       return path.substr(path.rfind('/') + 1);
     };
-    for (const TestSettings::Entry& choice : options_.mocks.settings().choices) {
+    for (const TestSettings::Entry& choice : Access::settings(options_.mocks).choices) {
       const bool is_source = choice.name == "source";
-      const std::string_view source = is_source ? choice.value.node().text() : "";
+      const std::string_view source = is_source ? node_of(choice.value).text() : "";
       if (is_source &&
           (last_name(source).empty() || last_name(source) == last_name(module_.path())))
         continue;
@@ -179,7 +179,7 @@ class TestComparison {
                                      ", not this one. Pass its directory to plan_offline."})
                            : "The run has a target, but an offline plan has all objects.");
     }
-    const TestSettings& test = options_.mocks.settings();
+    const TestSettings& test = Access::settings(options_.mocks);
     if (!test.folder.empty() &&
         ModuleFolders::identity_of(test.folder) != ModuleFolders::identity_of(module_.path())) {
       system::for_each_entry(test.folder, [&](std::string_view name) {
@@ -206,20 +206,20 @@ class TestComparison {
       warn(plan, joined({"The test both declares var.", value.name,
                          " and sets it in variables. terraform test refuses that; give the "
                          "declaration a default."}));
-    for_each_reference_in(
-        ValueReader(value.value.node(), {}), [&](const SyntaxNode& reference, const ValueReader&) {
-          const ReferenceSteps steps(reference);
-          if (!steps.starts_with(AddressKind::variable) || is_declared(steps[1]) ||
-              is_of_test(steps[1]))
-            return;
-          warn(plan, joined({"The test's value of var.", value.name, " refers to var.", steps[1],
-                             ", which neither the test nor the module has."}));
-        });
+    for_each_reference_in(ValueReader(node_of(value.value), {}), [&](const SyntaxNode& reference,
+                                                                     const ValueReader&) {
+      const ReferenceSteps steps(reference);
+      if (!steps.starts_with(AddressKind::variable) || is_declared(steps[1]) ||
+          is_of_test(steps[1]))
+        return;
+      warn(plan, joined({"The test's value of var.", value.name, " refers to var.", steps[1],
+                         ", which neither the test nor the module has."}));
+    });
   }
 
   void warn_of_provider(const TestSettings::Entry& passed, Plan& plan) const {
-    const TestSettings& test = options_.mocks.settings();
-    const std::string_view name = passed.value.node().text();
+    const TestSettings& test = Access::settings(options_.mocks);
+    const std::string_view name = node_of(passed.value).text();
     // A run may have been added without its file.
     if ((!test.configurations.empty() || test.has_test_file) &&
         std::ranges::find(test.configurations, name, &TestSettings::Entry::name) ==
@@ -246,13 +246,13 @@ class TestComparison {
     const auto is_untyped = [](const Mock& mock) {
       return mock.origin == Mock::Origin::call &&
              (mock.kind == Mock::Kind::module ||
-              ValueReader(mock.values.node(), {})[grammar::remote_state_outputs]);
+              ValueReader(node_of(mock.values), {})[remote_state_outputs]);
     };
     const auto wants_set = [](const Diagnostic& one) {
       return one.severity == Severity::error && one.violates(rules::invalid_for_each_argument);
     };
     if (std::ranges::any_of(plan.diagnostics, wants_set) &&
-        std::ranges::any_of(options_.mocks.all(), is_untyped))
+        std::ranges::any_of(Access::all(options_.mocks), is_untyped))
       warn(plan,
            "A List in the mock of an output is a tuple. If the output is a set, mock it with "
            "fn::toset.");

@@ -33,7 +33,7 @@ class ChangeIndex {
     Stamp stamp;
     stamp.add(plan.changes.data(), plan.changes.size());
     stamp.add(plan.prior_state.resources.data(), plan.prior_state.resources.size());
-    stamp.add(plan.json.node().id(), plan.left_out.size());
+    stamp.add(node_of(plan.json).id(), plan.left_out.size());
     auto index = recall<ChangeIndex>(plan.memo, stamp, plan);
     if (index->is_current(plan)) return index;
     forget(plan.memo);

@@ -87,11 +87,11 @@ class ChangedObject {
       : value_(is_gone ? WithUnknowns{view(change.before), {}}
                        : WithUnknowns{view(change.after), view(change.after_unknown)}),
         schema_(schema) {
-    const ValueReader value(value_.node(), {});
+    const ValueReader value(node_of(value_), {});
     const ValueReader details = change.json["change"];
     mark(marks_.sensitive, is_gone ? change.before_sensitive : change.after_sensitive);
     read_causes(details);
-    read_texts(value_.node(), change.evaluated);
+    read_texts(node_of(value_), change.evaluated);
     marks_.is_resource = true;
     marks_.is_offline = details[offline_member].exists();
     if (!marks_.is_offline) {
@@ -115,21 +115,21 @@ class ChangedObject {
       : value_({{"value", WithUnknowns{view(output.after), view(output.after_unknown)}},
                 {"sensitive", output.sensitive}}) {
     read_causes(output.json);
-    const ValueReader both(value_.node(), {});
+    const ValueReader both(node_of(value_), {});
     // Terraform keeps no output that is null.
-    if (both["value"].is_null()) marks_.unset.push_back(both["value"].node());
+    if (both["value"].is_null()) marks_.unset.push_back(node_of(both["value"]));
     if (output.sensitive) {
-      marks_.sensitive.push_back(both["value"].node());
+      marks_.sensitive.push_back(node_of(both["value"]));
     } else {
-      marks_.unsure.push_back(both["sensitive"].node());
+      marks_.unsure.push_back(node_of(both["sensitive"]));
     }
-    read_texts(both["value"].node(), output.evaluated);
+    read_texts(node_of(both["value"]), output.evaluated);
   }
   ChangedObject(const ChangedObject&) = delete;
   ChangedObject& operator=(const ChangedObject&) = delete;
   ~ChangedObject() = default;
 
-  [[nodiscard]] TestedValue place() const { return {value_.node(), marks_, schema_}; }
+  [[nodiscard]] TestedValue place() const { return {node_of(value_), marks_, schema_}; }
 
   [[nodiscard]] bool is_offline() const noexcept { return marks_.is_offline; }
   /// Returns an object that says why attributes are unknown. Only offline plans have one.
@@ -139,15 +139,15 @@ class ChangedObject {
   static const ValueReader& view(const JsonValue& value) noexcept { return value; }
 
   void mark(std::vector<ValueRef>& nodes, const ValueReader& mask) const {
-    for_each_marked(ValueReader(value_.node(), {}), mask,
-                    [&](const ValueReader& part) { nodes.push_back(part.node()); });
+    for_each_marked(ValueReader(node_of(value_), {}), mask,
+                    [&](const ValueReader& part) { nodes.push_back(node_of(part)); });
   }
 
   void mark_nullable(const ValueReader& value, const std::set<std::string_view>& names) {
     for (const ValueReader element : value) mark_nullable(element, names);
     for (const ObjectMember& member : value.members()) {
       if (member.value.is_expr() && names.contains(member.name))
-        marks_.unsure.push_back(member.value.node());
+        marks_.unsure.push_back(node_of(member.value));
       mark_nullable(member.value, names);
     }
   }
@@ -160,7 +160,7 @@ class ChangedObject {
     causes_ = details[causes_member];
     for (const ValueReader name : details[not_computed_member]) {
       if (const ValueRef node =
-              value_.node().is_object() ? value_.node().member(text_in(name)) : ValueRef())
+              node_of(value_).is_object() ? node_of(value_).member(text_in(name)) : ValueRef())
         marks_.not_computed.push_back(node);
     }
     std::sort(marks_.not_computed.begin(), marks_.not_computed.end());

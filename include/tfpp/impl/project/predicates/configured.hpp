@@ -24,8 +24,8 @@ class ConfiguredParts {
   /// Fills `unset` and `unsure` in the marks.
   void mark(const ValueReader& object, const ValueReader& expressions, SchemaItem schema) {
     in_body(object, {{expressions}, true}, schema);
-    std::erase(marks_.unsure, object["id"].node());
-    std::erase(marks_.unset, object["id"].node());
+    std::erase(marks_.unsure, node_of(object["id"]));
+    std::erase(marks_.unset, node_of(object["id"]));
   }
 
  private:
@@ -69,7 +69,7 @@ class ConfiguredParts {
 
   void in_argument(const ValueReader& value, SchemaItem item, bool is_set) {
     if (value.is_expr() && !is_set && !item.is_required() && !item.is_read_only())
-      (is_constant_ && item ? marks_.unset : marks_.unsure).push_back(value.node());
+      (is_constant_ && item ? marks_.unset : marks_.unsure).push_back(node_of(value));
     // Only a nested attribute has parts that the provider fills in.
     if (item && !item.is_nested_attribute()) return;
     const bool is_map = item.type().kind() == SchemaType::Kind::map;
@@ -87,13 +87,13 @@ class ConfiguredParts {
       if (item.is_required() || item.is_read_only()) return;
       const bool is_unset = is_complete && nested.all.empty() && item && !item.is_block() &&
                             !item.is_attribute_as_blocks();
-      (is_unset ? marks_.unset : marks_.unsure).push_back(value.node());
+      (is_unset ? marks_.unset : marks_.unsure).push_back(node_of(value));
     } else if ((value.is_list() || value.is_object()) && value.empty()) {
       // If a sibling block has nested blocks of this name, their absence here is an empty list.
       if (is_complete || !nested.all.empty()) {
-        marks_.unset.push_back(value.node());
+        marks_.unset.push_back(node_of(value));
       } else if (!item) {
-        marks_.unsure.push_back(value.node());
+        marks_.unsure.push_back(node_of(value));
       }
     } else if (item && !item.is_block() && !item.is_attribute_as_blocks()) {
       in_argument(value, item, true);

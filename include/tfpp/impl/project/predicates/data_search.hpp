@@ -30,16 +30,16 @@ class DataSearch {
       return Judgment::cannot_tell(std::move(problem));
     // `all` needs at least one object, so any that was left out may decide it.
     const std::vector<testing::Expectation> none;
-    const GuardTerms terms{selector_.attribute(), selector_.conditions(),
+    const GuardTerms terms{Access::attribute(selector_), Access::conditions(selector_),
                            quantifier == Quantifier::all ? none : expected};
     for (const auto& [root, plan] : plans_.all()) {
       indexes_.push_back(ChangeIndex::of(*plan));
       selects_providers() ? select_providers(*plan, root) : select_reads(*plan, root);
       note_gaps(*plan, terms);
     }
-    keep_types_with(selector_.attribute(), found_);
+    keep_types_with(Access::attribute(selector_), found_);
     const GuardCheck check = guard_check();
-    Narrowing narrowing(selector_.conditions());
+    Narrowing narrowing(Access::conditions(selector_));
     if (std::string problem = narrowing.problem(check, found_); !problem.empty())
       return Judgment::cannot_tell(std::move(problem));
     BlockSearch search(selector_.description(), expected, narrowing.kept(found_), [this] {
@@ -50,25 +50,27 @@ class DataSearch {
     secrets_.hide_in(search);
     Judgment judgment{search.judge(quantifier, count, check), {}, remark_on_mocks(plans_)};
     if (judgment.verdict.undecided()) {
-      return Judgment::cannot_tell(
-          judgment.verdict.message() +
-          UnknownCauses().add(objects_, selector_.conditions()).add(objects_, expected).text());
+      return Judgment::cannot_tell(judgment.verdict.message() +
+                                   UnknownCauses()
+                                       .add(objects_, Access::conditions(selector_))
+                                       .add(objects_, expected)
+                                       .text());
     }
     if (!judgment.verdict || !found_.empty()) return judgment;
     return check.conclude_empty(std::move(judgment), {&names_},
-                                !expected.empty() || !selector_.conditions().empty());
+                                !expected.empty() || !Access::conditions(selector_).empty());
   }
 
  private:
   [[nodiscard]] bool selects_providers() const {
-    return selector_.block_type() == grammar::provider_block.name;
+    return Access::block_type(selector_) == grammar::provider_block.name;
   }
 
   [[nodiscard]] std::string failure() const {
-    if (selector_.block_type() != grammar::data_block.name && !selects_providers())
+    if (Access::block_type(selector_) != grammar::data_block.name && !selects_providers())
       return "cannot tell, because that selector is for configurations; in a plan, use creates, "
              "planned_outputs, data_sources or the like";
-    std::string problem = selector_.problem();
+    std::string problem = Access::problem(selector_);
     if (problem.empty()) problem = failure_of_any(plans_);
     for (const auto& [root, plan] : plans_.all()) {
       if (problem.empty() && selects_providers() && plan->origins.empty())
@@ -114,9 +116,10 @@ class DataSearch {
       if (selects_providers())
         return std::ranges::count(plan.providers, possible.provider, &ResourceChange::provider) ==
                    0 &&
-               possible.provider != grammar::built_in_provider;
+               possible.provider != built_in_provider;
       return possible.is_data &&
-             selector_.selects(std::vector<std::string_view>{possible.type, possible.name}) &&
+             Access::selects(selector_,
+                             std::vector<std::string_view>{possible.type, possible.name}) &&
              terms.concern(plan, possible);
     };
     for (const ResourceChange* read : std::exchange(uncounted_, {}))
@@ -128,7 +131,7 @@ class DataSearch {
   void select(const Plan& plan, const ResourceChange& read, SchemaItem schema,
               std::string_view root) {
     if (!read.name.empty()) names_.add(read.type, read.name);
-    if (!selector_.selects(std::vector<std::string_view>{read.type, read.name})) return;
+    if (!Access::selects(selector_, std::vector<std::string_view>{read.type, read.name})) return;
     if (read.action == ChangeAction::other) return uncounted_.push_back(&read);
     const ChangedObject& object =
         objects_.emplace_back(read, schema, indexes_.back()->sources(), /*is_gone=*/false);
@@ -140,7 +143,7 @@ class DataSearch {
   }
 
   [[nodiscard]] GuardCheck guard_check() const {
-    const std::vector<std::string>& parts = selector_.parts();
+    const std::vector<std::string>& parts = Access::parts(selector_);
     // A provider's only label is its name, unless an alias follows.
     const bool has_type = !selects_providers() || parts.size() > 1;
     return {.kind = selects_providers() ? std::nullopt : std::optional(SchemaKind::data_source),
@@ -148,7 +151,7 @@ class DataSearch {
             .name = has_type && parts.size() == 1 ? "*" : parts.back(),
             .schemas = schemas_in(plans_),
             .body = {.is_in_plan = true},
-            .attribute = selector_.attribute()};
+            .attribute = Access::attribute(selector_)};
   }
 
   const TestedPlans& plans_;

@@ -117,16 +117,16 @@ class LinkSearch {
     if (value.form() == Found::text) return value.primitive().as_string();
     // All copies of an unknown string share its parts.
     const EvaluatedValue text = value.value() ? value.partial_text() : EvaluatedValue();
-    if (text.text_parts() == nullptr) return std::nullopt;
-    return unknown_mark +
-           std::to_string(std::bit_cast<std::uintptr_t>(text.text_parts()->elements().data()));
+    if (Access::text_parts(text) == nullptr) return std::nullopt;
+    return unknown_mark + std::to_string(std::bit_cast<std::uintptr_t>(
+                              Access::text_parts(text)->elements().data()));
   }
 
   static Answer compared(const Candidate& partner,
                          const std::vector<testing::Expectation>& expected) {
     Rereading reading;
     MatchRecord record(reading);
-    for (const testing::Expectation& one : expected) one.match(partner.place, record);
+    for (const testing::Expectation& one : expected) Access::match(one, partner.place, record);
     if (record.matches() && partner.doubt.empty()) return {Strength::certain};
     for (const Mismatch& one : record.mismatches())
       if (one.is_certain)
@@ -178,11 +178,8 @@ class LinkSearch {
         best = answer;
     // No literal names what the provider has yet to choose.
     if (best.strength == Strength::none && has_stray_partner_ && key->starts_with(unknown_mark) &&
-        !at(owner, link_.attribute)
-             .partial_text()
-             .text_parts()
-             ->elements()[1]
-             .is_left_to_provider())
+        !Access::is_left_to_provider(
+            Access::text_parts(at(owner, link_.attribute).partial_text())->elements()[1]))
       return {Strength::possible,
               joined({"its ", link_.attribute, " is unknown, and a partner may name it"})};
     if (best.strength == Strength::none)

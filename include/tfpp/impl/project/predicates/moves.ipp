@@ -31,13 +31,14 @@ TFPP_INLINE Verdict keeps_addresses(const Subject& before, const Subject& after,
   detail::choose_lent_files(earlier, later, after);
   detail::choose_lent_files(later, earlier, before);
   const detail::SubjectSearch::Selection narrowed =
-      selector.conditions().empty() ? detail::SubjectSearch::Selection()
-                                    : detail::SubjectSearch(before, selector).selection();
-  if (!narrowed.problem.empty()) return Verdict::cannot_tell(narrowed.problem);
-  const bool selects_calls = selector.block_type() == grammar::module_block.name;
+      detail::Access::conditions(selector).empty()
+          ? detail::SubjectSearch::Selection()
+          : detail::SubjectSearch(before, selector).selection();
+  if (!narrowed.problem.empty()) return detail::undecided_verdict(narrowed.problem);
+  const bool selects_calls = detail::Access::block_type(selector) == grammar::module_block.name;
   const auto find_losses = [&](bool is_certainly_selected) {
     const auto selects = [&](std::string_view type, std::string_view kind, std::string_view name) {
-      if (!selector.selects(type, kind, name)) return false;
+      if (!detail::Access::selects(selector, type, kind, name)) return false;
       const std::string address = detail::joined({selects_calls ? type : kind, ".", name});
       return is_certainly_selected ? narrowed.certain.contains(address)
                                    : !narrowed.excluded.contains(address);
@@ -46,7 +47,8 @@ TFPP_INLINE Verdict keeps_addresses(const Subject& before, const Subject& after,
   };
   const std::string what = selector.description();
   detail::Losses losses = find_losses(false);
-  if (losses.is_certain && !selector.conditions().empty() && !find_losses(true).is_certain) {
+  if (losses.is_certain && !detail::Access::conditions(selector).empty() &&
+      !find_losses(true).is_certain) {
     losses.is_certain = false;
     losses.lines.emplace_back(
         "cannot tell whether these meet the conditions of where in the earlier version");
@@ -65,12 +67,12 @@ TFPP_INLINE Verdict keeps_addresses(const Subject& before, const Subject& after,
   for (const std::string& line : losses.lines)
     message.append(message.empty() ? "" : "\n")
         .append(detail::text::printable(detail::without_passwords(line)));
-  if (losses.is_certain && earlier.is_saved() && after.held() != nullptr)
+  if (losses.is_certain && earlier.is_saved() && detail::Access::held(after) != nullptr)
     message +=
         "\nThe moves that a save records are only in its directory; to count them, pass that "
         "directory as the later version.";
   if (!message.empty())
-    return losses.is_certain ? Verdict(false, message) : Verdict::cannot_tell(message);
+    return losses.is_certain ? Verdict(false, message) : detail::undecided_verdict(message);
   if (losses.selected == 0 && !narrowed.excluded.empty())
     return {false, detail::nothing_meets_conditions(what + " in the earlier version")};
   if (losses.selected == 0)

@@ -24,13 +24,12 @@ inline std::string place_of_block(const Plan& plan, const ResourceChange& object
     if (module == origin->modules.end() || (!object.root.empty() && object.root != origin->root))
       continue;
     const auto block_in = [&](const Document& file) {
-      return object.is_data ? file.find_data_source(object.type, object.name)
-                            : file.find_resource(object.type, object.name);
+      return find_by_labels(file, object.is_data ? "data" : "resource", object.type, object.name);
     };
     for (std::size_t i = module->second.first; i < module->second.second; ++i) {
       const PlanOrigin::Source& source = origin->sources[i];
       const BlockView built = source.built ? block_in(*source.built) : BlockView();
-      if (built && built.node().is_built()) return joined({" (", to_text(built.where()), ")"});
+      if (built && node_of(built).is_built()) return joined({" (", to_text(built.where()), ")"});
       const BlockView block = block_in(origin->files[i]);
       if (!block || source.path.empty()) continue;
       // The program's version has other lines, once it is written again.
@@ -102,8 +101,9 @@ struct GuardTerms {
       reading.start(corrects_slips);
       MatchRecord selected(reading);
       MatchRecord tested(reading);
-      for (const testing::Expectation& one : conditions) one.match(object.place(), selected);
-      for (const testing::Expectation& one : expected) one.match(object.place(), tested);
+      for (const testing::Expectation& one : conditions)
+        Access::match(one, object.place(), selected);
+      for (const testing::Expectation& one : expected) Access::match(one, object.place(), tested);
       if (!selected.differs() && !(wants_match ? tested.matches() : tested.differs())) return true;
     }
     return false;

@@ -122,7 +122,7 @@ class UnknownCauses {
       Rereading reading;
       MatchRecord record(reading);
       for (const testing::Expectation& expectation : expected)
-        if (expectation.error().empty()) expectation.match(object.place(), record);
+        if (expectation.error().empty()) Access::match(expectation, object.place(), record);
       if (record.differs()) continue;
       for (const Mismatch& mismatch : record.mismatches()) add(object, mismatch.path);
     }

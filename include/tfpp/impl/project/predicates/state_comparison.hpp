@@ -59,7 +59,7 @@ inline std::string source_of_other_state(const ComparedVersion& before,
   // no such directory.
   const bool lacks_workspaces =
       before.is_saved() &&
-      system::type_of(joined({before.root.path(), "/", grammar::local_workspaces.fallback})) ==
+      system::type_of(joined({before.root.path(), "/", local_workspaces.fallback})) ==
           system::FileType::missing;
   const std::string unused =
       has_paths && lacks_workspaces

@@ -56,7 +56,7 @@ inline ComparedVersion version_of(const HeldSubject& held, const std::optional<T
 
 inline ComparedVersion version_of(const testing::Subject& subject,
                                   const std::optional<Target>& target) {
-  if (subject.held() != nullptr) return version_of(*subject.held(), target);
+  if (Access::held(subject) != nullptr) return version_of(*Access::held(subject), target);
   const auto as_root = [&](const Document& document) {
     const std::string& loss = DocumentAccess::loss(document);
     return loss.empty() ? as_module(document, target)
@@ -98,10 +98,10 @@ inline void choose_lent_files(ComparedVersion& saved, ComparedVersion& other,
   saved.withheld = locate_in_project(saved);
   const std::string own = ComparedVersion::real_path_of(saved.root.path() + "/");
   std::erase_if(saved.withheld, [&](const std::string& path) {
-    return subject.held() == nullptr ||
-           !(subject.held()->files().is_project || path.starts_with(own));
+    return Access::held(subject) == nullptr ||
+           !(Access::held(subject)->files().is_project || path.starts_with(own));
   });
-  if (subject.held() == nullptr) return;
+  if (Access::held(subject) == nullptr) return;
   // Hand-written files do not follow a root to another folder.
   if (!saved.path_in_project.empty() && saved.path_in_project != other.path_in_project)
     for (const std::string& file : files_below(own))

@@ -34,7 +34,6 @@ class TerraformTrial {
   }
 
   [[nodiscard]] WorkingDirectory& directory() noexcept { return directory_; }
-  [[nodiscard]] bool has_init_failed() const noexcept { return has_init_failed_; }
 
   /// Returns whether `init` has failed only because it could not reach a source.
   [[nodiscard]] bool has_failed_download() const noexcept { return has_failed_download_; }
@@ -64,7 +63,6 @@ class TerraformTrial {
         result = execute();
       } else {
         result.diagnostics.add(init.diagnostics);
-        has_init_failed_ = true;
         has_failed_download_ = init.diagnostics.has_errors() &&
                                std::ranges::all_of(init.diagnostics, is_about_download);
       }
@@ -105,7 +103,7 @@ class TerraformTrial {
           !fs::exists(fs::symlink_status(directory_.path() / name)) && !error)
         fs::create_symlink(entry.path(), directory_.path() / name, error);
       // `init` rewrites the lock file, so it gets a copy.
-      if (name == grammar::dependency_lock_file && !error)
+      if (name == detail::dependency_lock_file && !error)
         fs::copy_file(entry.path(), directory_.path() / name, fs::copy_options::skip_existing,
                       error);
       if (name == default_data_directory && fs::is_directory(entry.path() / "providers"))
@@ -122,7 +120,6 @@ class TerraformTrial {
 
   /// Where `init` has put the providers of the original, if it has run there.
   std::vector<std::filesystem::path> installed_{};
-  bool has_init_failed_ = false;
   bool has_failed_download_ = false;
   RunOptions run_;
   WorkingDirectory directory_;
@@ -157,7 +154,7 @@ testing::TerraformVerdict try_in_terraform(const Document& document,
       options.program ? options.program : find_terraform();
   if (!program) return without_terraform();
   const TemporaryDirectory scratch;
-  WorkingDirectory copy = WorkingDirectory::in_scratch(*program, scratch);
+  WorkingDirectory copy = Access::make<WorkingDirectory>(*program, scratch, "");
   copy.save(options.file, document, options.save);
   TerraformTrial trial(std::move(copy), options.directory, options.run);
   if (!reads_file(*program, options.file, options.run)) {
@@ -180,7 +177,6 @@ TFPP_INLINE testing::TerraformVerdict validate_roots(const Project& project,
   Staging staging(assembly, options.save.write);
   bool has_passed = true;
   std::string message;
-  std::vector<std::string> invalid_roots;
   std::vector<std::string> rejected_roots;
   bool has_failed_download = false;
   for (const std::string& root : roots) {
@@ -188,7 +184,7 @@ TFPP_INLINE testing::TerraformVerdict validate_roots(const Project& project,
     // A new root has no folder until the first save.
     const std::string original = staging.saved_root(root).directory;
     const bool is_saved = !original.empty() && std::filesystem::exists(original);
-    TerraformTrial trial(with_documents(WorkingDirectory::in_scratch(
+    TerraformTrial trial(with_documents(Access::make<WorkingDirectory>(
                                             *program, staging.directory(),
                                             copy.lexically_relative(staging.directory().path())),
                                         project, root),
@@ -196,14 +192,12 @@ TFPP_INLINE testing::TerraformVerdict validate_roots(const Project& project,
     const testing::TerraformVerdict own = trial.verdict(
         "validate", false, [&] { return trial.directory().validate({.run = options.run}); });
     has_passed = has_passed && own;
-    if (!own && !trial.has_init_failed()) invalid_roots.push_back(root);
     if (!own && !trial.has_failed_download()) rejected_roots.push_back(root);
     has_failed_download = has_failed_download || trial.has_failed_download();
     message += joined({message.empty() ? "" : "\n", root, ": ", own.message()});
   }
-  return {has_passed,           std::move(message),
-          /*is_skipped=*/false, std::move(invalid_roots), std::move(rejected_roots),
-          has_failed_download};
+  return {has_passed, std::move(message),
+          /*is_skipped=*/false, std::move(rejected_roots), has_failed_download};
 }
 
 }  // namespace detail

@@ -152,7 +152,7 @@ class BlockContents : private RootFolders, protected InstanceTree {
     if (!value) return EvaluatedValue::null();
     if (value.is_list() || value.is_object()) {
       const EvaluatedValue all =
-          value.node().depth() > deepest_part ? EvaluatedValue() : collection_of(value, scope);
+          node_of(value).depth() > deepest_part ? EvaluatedValue() : collection_of(value, scope);
       return all.is_known() ? all : ValueSymbol::described(fingerprint(value.json()));
     }
     SymbolScope symbols(scope, cache_);
@@ -166,11 +166,12 @@ class BlockContents : private RootFolders, protected InstanceTree {
     if (!result.value.is_wholly_known())
       result.value = completed(result.value, text_of_value(described(value, symbols)));
     // These functions hide the errors that come from a symbol's being a string.
-    if (symbols.has_met_symbols() && !has_mark(result.value.deep_marks(), ValueSymbol::mark) &&
+    if (symbols.has_met_symbols() && !has_mark(deep_marks_of(result.value), ValueSymbol::mark) &&
         (text_in(value).find("try(") != std::string_view::npos ||
          text_in(value).find("can(") != std::string_view::npos))
-      result.value = result.value.with_marks(ValueSymbol::mark);
-    if (has_mark(result.value.marks(), ValueSymbol::mark) && decides_instances(scope.site(), value))
+      result.value = with_marks(result.value, ValueSymbol::mark);
+    if (has_mark(marks_of(result.value), ValueSymbol::mark) &&
+        decides_instances(scope.site(), value))
       return described(value, symbols);
     return result.value;
   }
@@ -190,12 +191,12 @@ class BlockContents : private RootFolders, protected InstanceTree {
   /// JSON spells a nested block as an object or as a list of one, and `diff` accepts both. Only the
   /// inputs of modules and of built-in types can have either as data.
   std::string text_of_body(const BlockView& block, Scope& scope) {
-    const bool may_be_blocks =
-        !is_recorded() && block.row().content == grammar::Content::provider_schema &&
-        grammar::find_built_in_resource(block.row(), block.label(0)) == nullptr;
+    const bool may_be_blocks = !is_recorded() &&
+                               block.row().content == grammar::Content::provider_schema &&
+                               find_built_in_resource(block.row(), block.label(0)) == nullptr;
     const EvaluatedValue body = body_value(block, scope);
     const bool may_generate_once =
-        may_be_blocks && block.node() && block.node().may_hold_text("once");
+        may_be_blocks && node_of(block) && node_of(block).may_hold_text("once");
     return text_of_value(may_generate_once ? with_plain_blocks(body) : body, may_be_blocks);
   }
 
@@ -242,10 +243,10 @@ class BlockContents : private RootFolders, protected InstanceTree {
     for (const ObjectMember& member : value.members()) {
       if (member.name == comment_property) continue;
       const EvaluatedValue key = value_of(member.key, scope);
-      marks = marks | key.marks();
+      marks = marks | marks_of(key);
       members.push_back({text_of_value(key), value_of(member.value, scope)});
     }
-    return EvaluatedValue::object(std::move(members)).with_marks(marks);
+    return with_marks(EvaluatedValue::object(std::move(members)), marks);
   }
 
   static constexpr char spacing_mark = '\x07';
@@ -284,15 +285,15 @@ class BlockContents : private RootFolders, protected InstanceTree {
         if (tree.root().kind() == SyntaxKind::text) return;
         text::ShortText out;
         SyntaxPrinter<text::ShortText>(out, tree).print(tree.root());
-        printed.emplace(Expr::from_native(std::move(out), precedence_of(tree.root())));
+        printed.emplace(from_native(std::move(out), precedence_of(tree.root())));
       });
     }
-    return described_as_written(printed ? ValueReader(printed->node(), {}) : value, scope);
+    return described_as_written(printed ? ValueReader(node_of(*printed), {}) : value, scope);
   }
 
   static EvaluatedValue described_as_written(const ValueReader& value, SymbolScope& scope) {
-    std::string source(value.node().text());
-    bool is_native = !value.node().is_template() && !value.node().is_text();
+    std::string source(node_of(value).text());
+    bool is_native = !node_of(value).is_template() && !node_of(value).is_text();
     // JSON has to wrap an expression in a template.
     if (!is_native && source.starts_with("${") && source.ends_with('}') &&
         parse_expression(std::string_view(source).substr(2, source.size() - 3)).ok()) {
@@ -337,7 +338,7 @@ class BlockContents : private RootFolders, protected InstanceTree {
   /// Returns whether `value` is a `count` or a `for_each`, which a symbol must not decide.
   static bool decides_instances(const Site& site, const ValueReader& value) {
     return site.owner == nullptr && site.block &&
-           InstanceList::source_in(site.block).node() == value.node();
+           node_of(InstanceList::source_in(site.block)) == node_of(value);
   }
 
   // Providers.
@@ -379,7 +380,7 @@ class BlockContents : private RootFolders, protected InstanceTree {
       const ParsedSyntax parsed = parse_expression(source);
       if (!parsed.ok()) break;
       SymbolScope symbols(scope, cache_);
-      const EvaluatedValue value = tfpp::evaluate(parsed.tree(), source, symbols).value;
+      const EvaluatedValue value = detail::evaluate(parsed.tree(), source, symbols).value;
       if (value.has_content()) return '\x03' + text_of_value(value);
     }
     return std::string(reference);
@@ -427,8 +428,8 @@ class BlockContents : private RootFolders, protected InstanceTree {
   }
 
   static Traced with_flags(const EvaluatedValue& value, const BlockView& block) {
-    return {value.with_marks(is_secret_variable(block) ? EvaluatedMarks::sensitive
-                                                       : EvaluatedMarks::none)};
+    return {with_marks(
+        value, is_secret_variable(block) ? EvaluatedMarks::sensitive : EvaluatedMarks::none)};
   }
 
   bool admits(std::size_t count, const Site& /*site*/) override { return count <= most_instances; }

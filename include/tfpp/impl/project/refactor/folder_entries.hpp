@@ -29,7 +29,7 @@ bool is_in_any(const std::string& path, const Folders& folders) {
 /// Returns whether a directory entry is the working data of a tool, and no part of a module.
 inline bool is_tool_data(std::string_view name) noexcept {
   // The lock file is committed with a root. Emacs locks a file with a dangling link.
-  return (is_from_init(name) && name != grammar::dependency_lock_file) || name.starts_with(".#") ||
+  return (is_from_init(name) && name != dependency_lock_file) || name.starts_with(".#") ||
          grammar::has_word(
              ".DS_Store .git .hg .svn .terragrunt-cache .tfpp-journal .tfpp-manifest.json "
              ".tfpp-schemas",

@@ -106,8 +106,7 @@ class Inventory final : private SymbolicContents {
     };
     const OfferedValues offered(version());
     for (const auto& [file, values] : offered.by_file()) {
-      Deployment one{
-          .values = values, .workspace = grammar::default_workspace, .runs_in_root = true};
+      Deployment one{.values = values, .workspace = default_workspace, .runs_in_root = true};
       one.values.merge(VariableSources(offered.by_file().at("")));
       static_cast<void>(Inventory(watched, &one));
     }
@@ -208,10 +207,10 @@ class Inventory final : private SymbolicContents {
     if (is_call)
       item.unknowns.push_back(joined(
           {text_in(block.get("version")), is_open() ? item.kind + content_of(block, scope) : ""}));
-    if (block.row() == grammar::resource_block && block.label(0) == grammar::data_resource_type &&
+    if (block.row() == grammar::resource_block && block.label(0) == data_resource_type &&
         !block.block("lifecycle").get("ignore_changes")) {
-      const EvaluatedValue trigger = value_of(block.get(grammar::replacement_trigger), scope);
-      if (is_open() ? !trigger.is_null() : !has_mark(trigger.deep_marks(), ValueSymbol::mark))
+      const EvaluatedValue trigger = value_of(block.get(replacement_trigger), scope);
+      if (is_open() ? !trigger.is_null() : !has_mark(deep_marks_of(trigger), ValueSymbol::mark))
         item.trigger = text_of_value(trigger);
     }
     if (is_call || has_key(place, unknown_key)) {

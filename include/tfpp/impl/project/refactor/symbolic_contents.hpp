@@ -46,7 +46,7 @@ class SymbolicContents : protected BlockContents {
   /// Returns whether the variables and the workspace may be others than the files give.
   [[nodiscard]] bool is_open() const noexcept { return deployment_ != nullptr; }
   [[nodiscard]] std::string_view workspace() const noexcept final {
-    return is_open() ? deployment_->workspace : grammar::default_workspace;
+    return is_open() ? deployment_->workspace : default_workspace;
   }
   [[nodiscard]] bool is_recorded() const noexcept final {
     return is_open() && deployment_->is_recorded;
@@ -79,8 +79,8 @@ class SymbolicContents : protected BlockContents {
     if (!is_open() || !value) return BlockContents::value_of(value, scope);
     if (value.is_list() || value.is_object()) {
       const EvaluatedValue all = BlockContents::value_of(value, scope);
-      return has_mark(all.marks(), ValueSymbol::mark) ? ValueSymbol::described(text_of_value(all))
-                                                      : all;
+      return has_mark(marks_of(all), ValueSymbol::mark) ? ValueSymbol::described(text_of_value(all))
+                                                        : all;
     }
     SymbolScope unknowns(scope, cache(), /*hides_symbols=*/true);
     const EvaluatedArgument result = evaluate_value(value, unknowns);
@@ -155,7 +155,7 @@ class SymbolicContents : protected BlockContents {
 
   /// Returns one of the texts in a collection, or `*` unless it is known.
   static std::string one_of(const EvaluatedValue& all, PathPattern& pattern) {
-    if (!all.is_wholly_known() || has_mark(all.deep_marks(), ValueSymbol::mark) || all.is_null())
+    if (!all.is_wholly_known() || has_mark(deep_marks_of(all), ValueSymbol::mark) || all.is_null())
       return "*";
     if (all.type().is_primitive()) return text_of_value(all);
     const std::optional<std::size_t> chosen = pattern.choose(all.size());
@@ -219,7 +219,7 @@ class SymbolicContents : protected BlockContents {
     if (const EvaluatedValue null = EvaluatedValue::null();
         binding_of(block, &null) == Binding::by_default)
       changes += block.get("default").json();
-    if (!is_open() || changes.empty() || !has_mark(given.value.deep_marks(), ValueSymbol::mark))
+    if (!is_open() || changes.empty() || !has_mark(deep_marks_of(given.value), ValueSymbol::mark))
       return BlockContents::accepted(site, std::move(given));
     const TypeConstraint& constraint = site.module->facts.constraint(block);
     const std::string before = text_of_value(given.value);
@@ -243,8 +243,7 @@ class SymbolicContents : protected BlockContents {
   }
 
   static bool is_state(const BlockInstances& block) {
-    return block.block.row() == grammar::data_block &&
-           grammar::reads_root_outputs(block.block.label(0));
+    return block.block.row() == grammar::data_block && reads_root_outputs(block.block.label(0));
   }
 
   EvaluatedValue described_block(BlockInstances& block, std::string_view name) {
@@ -253,7 +252,7 @@ class SymbolicContents : protected BlockContents {
       return completed({}, more + text_of_value(outputs_of(*block.children.front(), name)));
     if (is_state(block)) {
       const bool may_be_generated =
-          block.module.call == nullptr && block.block.label(0) == grammar::remote_state_type;
+          block.module.call == nullptr && block.block.label(0) == remote_state_type;
       const std::string state(may_be_generated ? block.block.label(1) : "");
       more += version().remote_output ? version().remote_output(state, name)
                                       : std::string{ValueSymbol::unseen};
@@ -281,10 +280,9 @@ class SymbolicContents : protected BlockContents {
     if (block.get(name)) return out + text_of_value(value_of(block.get(name), scope));
     // A computed value may change whenever the object does. Only a provider knows more.
     out += text_of_value(value_of(block.block("lifecycle").get("replace_triggered_by"), scope));
-    const bool is_built_in_id = block.label(0) == grammar::data_resource_type && name == "id";
-    return out + (is_built_in_id
-                      ? text_of_value(value_of(block.get(grammar::replacement_trigger), scope))
-                      : content_of(block, scope));
+    const bool is_built_in_id = block.label(0) == data_resource_type && name == "id";
+    return out + (is_built_in_id ? text_of_value(value_of(block.get(replacement_trigger), scope))
+                                 : content_of(block, scope));
   }
 
   const Deployment* deployment_;

@@ -28,7 +28,7 @@ struct ValueSymbol {
   static constexpr EvaluatedMarks mark = EvaluatedMarks::ephemeral;
 
   static EvaluatedValue of_text(std::string_view text) {
-    return EvaluatedValue::string(text).with_marks(mark);
+    return with_marks(EvaluatedValue::string(text), mark);
   }
   static EvaluatedValue of_object(std::string_view address) {
     return of_text(joined({{&object_begin, 1}, address, {&object_end, 1}}));
@@ -65,9 +65,9 @@ EvaluatedValue with_elements(const EvaluatedValue& value, const Element& element
       members.push_back({value.key(i), element(i)});
     }
   }
-  return (is_sequence ? EvaluatedValue::tuple(std::move(elements))
-                      : EvaluatedValue::object(std::move(members)))
-      .with_marks(value.marks());
+  return with_marks((is_sequence ? EvaluatedValue::tuple(std::move(elements))
+                                 : EvaluatedValue::object(std::move(members))),
+                    marks_of(value));
 }
 
 /// Lets references read attributes of symbols. `module.m.lb.id` thus has the same value as
@@ -79,7 +79,7 @@ class SymbolScope final : public ForwardingScope {
       std::map<std::pair<const void*, std::string>, std::pair<EvaluatedValue, EvaluatedValue>>;
 
   /// @param hides_symbols Whether references yield unknown values in place of symbols.
-  SymbolScope(EvaluationScope& scope, Cache& cache, bool hides_symbols = false)
+  SymbolScope(EvaluationHooks& scope, Cache& cache, bool hides_symbols = false)
       : ForwardingScope(scope), scope_(scope), cache_(cache), hides_symbols_(hides_symbols) {}
 
   [[nodiscard]] bool has_met_symbols() const noexcept { return has_met_symbols_; }
@@ -93,7 +93,7 @@ class SymbolScope final : public ForwardingScope {
       if (!next) break;
       found.value = *std::move(next);
     }
-    if (!has_mark(found.value.deep_marks(), ValueSymbol::mark)) return found;
+    if (!has_mark(deep_marks_of(found.value), ValueSymbol::mark)) return found;
     has_met_symbols_ = true;
     if (found.value.size() == 0)
       return {hides_symbols_ ? hidden(found.value) : found.value, found.steps};
@@ -104,16 +104,16 @@ class SymbolScope final : public ForwardingScope {
     // The entry keeps the collection alive, so that its address stays unique.
     const auto [entry, is_new] = cache_.try_emplace({&found.value.elements(), std::move(path)});
     if (is_new) {
-      const EvaluatedValue all = found.value.unmarked();
+      const EvaluatedValue all = unmarked(found.value);
       entry->second = {all, hides_symbols_ ? hidden(all) : readable(all, steps, found.steps)};
     }
-    return {entry->second.second.with_marks(found.value.marks()), found.steps};
+    return {with_marks(entry->second.second, marks_of(found.value)), found.steps};
   }
 
   /// Returns `value` with unknown values in place of symbols.
   static EvaluatedValue hidden(const EvaluatedValue& value) {
-    if (has_mark(value.marks(), ValueSymbol::mark)) return {};
-    if (!has_mark(value.deep_marks(), ValueSymbol::mark)) return value;
+    if (has_mark(marks_of(value), ValueSymbol::mark)) return {};
+    if (!has_mark(deep_marks_of(value), ValueSymbol::mark)) return value;
     return with_elements(value, [&](std::size_t i) { return hidden(value.elements()[i]); });
   }
 
@@ -130,7 +130,7 @@ class SymbolScope final : public ForwardingScope {
     if (!steps.is_whole() || steps.size() != 2 || !is_repetition(root_kind(steps[0])))
       return std::nullopt;
     const EvaluatedValue value = scope_.value_of(key).value;
-    if (!value.has_content() || has_mark(value.marks(), ValueSymbol::mark)) return std::nullopt;
+    if (!value.has_content() || has_mark(marks_of(value), ValueSymbol::mark)) return std::nullopt;
     if (value.kind() == EvaluatedKind::number) return value.as_number().text();
     return value.kind() == EvaluatedKind::string ? std::optional(value.as_string()) : std::nullopt;
   }
@@ -148,13 +148,13 @@ class SymbolScope final : public ForwardingScope {
       index = static_cast<std::size_t>(number->integer().value_or(-1));
     }
     if (index >= value.size()) return std::nullopt;
-    return value.elements()[index].with_marks(value.marks());
+    return with_marks(value.elements()[index], marks_of(value));
   }
 
   /// Returns `value` with objects in place of the symbols whose attributes the steps read.
   EvaluatedValue readable(const EvaluatedValue& value, const std::vector<SyntaxNode>& steps,
                           std::size_t at) {
-    if (at == steps.size() || !has_mark(value.deep_marks(), ValueSymbol::mark)) return value;
+    if (at == steps.size() || !has_mark(deep_marks_of(value), ValueSymbol::mark)) return value;
     if (steps[at].kind() == SyntaxKind::attribute) {
       const std::optional<EvaluatedValue> next = after_step(value, steps[at]);
       if (!next) return value;
@@ -165,7 +165,7 @@ class SymbolScope final : public ForwardingScope {
         value, [&](std::size_t i) { return readable(value.elements()[i], steps, at + 1); });
   }
 
-  EvaluationScope& scope_;
+  EvaluationHooks& scope_;
   Cache& cache_;
   bool hides_symbols_;
   bool has_met_symbols_ = false;

@@ -36,8 +36,8 @@ class ContentDigest {
   ContentDigest(const Document& file, bool is_valid) {
     add(is_valid ? "valid" : "invalid");
     BodyParts top(/*with_comments=*/true);
-    top.add_items(file.header().items(), grammar::unplaced_body);
-    top.add_items(file.tape().items(), grammar::unplaced_body);
+    top.add_items(header_of(file).items(), grammar::unplaced_body);
+    top.add_items(tape_of(file).items(), grammar::unplaced_body);
     add_body(top);
   }
 

@@ -93,7 +93,7 @@ class DeletedFiles {
   static Names values_in(const std::string& path, const Document& file) {
     const FileName name(std::string_view(path).substr(path.rfind('/') + 1));
     Names out;
-    for (const ArgumentRef value : file.header().items().arguments())
+    for (const ArgumentRef value : header_of(file).items().arguments())
       out.insert(joined({"value ", name.is_automatic() ? "" : name.stem, " ", value.name()}));
     return out;
   }

@@ -165,7 +165,7 @@ class EditRecorder {
     const BlockView own =
         name.empty() ? BlockView() : change_.after().files().load(root)->find(name);
     if (is_generated(root) || (own && own.row() == grammar::module_block) || own.get("count") ||
-        own.get("for_each") || own.get(grammar::replacement_trigger))
+        own.get("for_each") || own.get(replacement_trigger))
       out_.findings.unrecorded.insert(joined({block, " in ", root}));
   }
 

@@ -103,7 +103,7 @@ class ExchangedBlocks {
       for (const BlockView& block :
            is_override_name(path) ? file.blocks() : std::vector<BlockView>())
         out.insert(block.address());
-      file.for_each_value([&](const ValuePosition& position) {
+      visit_values(file, [&](const ValuePosition& position) {
         with_syntax_of(position.value, position.is_key, [&](const SyntaxTree& tree) {
           for_each_reference(tree, {},
                              [&](const SyntaxNode& node, const std::vector<std::string_view>&) {

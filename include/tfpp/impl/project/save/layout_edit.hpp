@@ -43,7 +43,7 @@ class LayoutEdit {
       if (!are_equal(*result, it) && !are_alike(*result, it)) return {};
       return Result{edited, std::move(result)};
     };
-    if (file_syntax(path_) == Syntax::json) return options_.schemas.with(document, edit);
+    if (file_syntax(path_) == Syntax::json) return Access::with(options_.schemas, document, edit);
     return NativeSpelling::with(document, options_.schemas, edit);
   } catch (const Error&) {
     return {};

@@ -42,9 +42,9 @@ inline std::vector<std::string> skipped_states_of(const Project& project) {
   const auto add = [&](const FolderContent& folder) {
     paths.insert(folder.skipped_states.begin(), folder.skipped_states.end());
   };
-  add(project.own_files());
-  for (const Root& root : project.roots()) add(root.content());
-  for (const LocalModule& module : project.modules()) add(module.content());
+  add(Access::own_files(project));
+  for (const Root& root : project.roots()) add(Access::content(root));
+  for (const LocalModule& module : project.modules()) add(Access::content(module));
   return {paths.begin(), paths.end()};
 }
 
@@ -74,8 +74,8 @@ TFPP_INLINE SaveOutcome save_project(const Project& project, const std::string& 
   std::optional<FolderLock> lock;
   if (system::type_of(folder) != system::FileType::missing) lock.emplace(folder, options.dry_run);
   auto reader = std::make_shared<FolderReader>(folder);
-  Assembly assembly(project.roots(), project.modules(), project.own_files(), options.write.target,
-                    reader);
+  Assembly assembly(project.roots(), project.modules(), Access::own_files(project),
+                    options.write.target, reader);
   if (!lock) require_own_states(assembly.backends(), folder);
   FileContents files = assembly.render(options.write, options.source_map);
   if (!lock) {
@@ -145,7 +145,7 @@ TFPP_INLINE int save_as_command(const Project& project, ProjectOptions options, 
     }
   }
   try {
-    const std::string& folder = project.own_files().saved_in;
+    const std::string& folder = detail::Access::own_files(project).saved_in;
     if (folder.empty())
       throw Error("the project has no directory; name it with Project::laid_over");
     const SaveReport report = detail::save_project(project, folder, options, command).report;

@@ -112,7 +112,7 @@ class ProjectVersion {
   /// Returns whether a folder without generated files may have been used as a root.
   [[nodiscard]] bool was_used_by_hand(const std::string& path) {
     return !files_.folders().contains(path) &&
-           (saved_.has(path_in(path, grammar::dependency_lock_file)) || has_configuration(path));
+           (saved_.has(path_in(path, dependency_lock_file)) || has_configuration(path));
   }
 
   /// Returns whether a project that is laid over its folder joins the hand-written files of a root.
@@ -188,7 +188,7 @@ class ProjectVersion {
     State out{.files = backend_files_of(state, version),
               .has_backend = state.has_backend(),
               .is_partial = is_partial(state.backend()),
-              .has_state_file = has(grammar::default_state_file)};
+              .has_state_file = has(default_state_file)};
     std::erase_if(out.files.outside,
                   [&](const auto& file) { return is_in_any(file.first, hand_written_); });
     out.places = places_of(state, version, out.files.own, saved_.folder());
@@ -202,7 +202,7 @@ class ProjectVersion {
                  state.place(version, {}, file.empty() ? "" : out.files.own.at(file)));
     for (const auto& [file, place] : places_of(state, version, out.files.outside))
       if (!file.empty()) add_digest(file, /*is_outside=*/true, place);
-    if (!has(grammar::local_workspaces.fallback))
+    if (!has(local_workspaces.fallback))
       out.unused_workspaces =
           RootState({}, target_, path).place(version, saved_.folder()).workspaces;
     return out;

@@ -66,7 +66,7 @@ class RootOutputs {
                                                     std::string_view state) const {
     const auto read = by_reader_name_.find(state);
     const auto has_own = [&](const LoadedFile& file) {
-      return file.document.find(joined({"data.", grammar::remote_state_type, ".", state})) &&
+      return file.document.find(joined({"data.", remote_state_type, ".", state})) &&
              !file.path.ends_with(remote_state_file);
     };
     if (read != by_reader_name_.end() && by_reader_name_.contains(remote_state_name(reader)) &&

@@ -26,8 +26,9 @@ class ApplyCheck {
   ApplyCheck(const std::vector<Root>& roots, ApplySetup setup) : setup_(std::move(setup)) {
     saved_.reserve(roots.size());
     for (const Root& root : roots) {
-      saved_.push_back(saved_root(root.content()));
-      for (const FolderLink& read : root.content().reads) readers_.emplace(read.path, root.path());
+      saved_.push_back(saved_root(Access::content(root)));
+      for (const FolderLink& read : Access::content(root).reads)
+        readers_.emplace(read.path, root.path());
     }
   }
 
@@ -113,7 +114,7 @@ class ApplyCheck {
     const auto reader = readers_.find(root.path);
     if (reader == readers_.end()) return;
     const StateContext context = context_of(root);
-    if (!context.workspace.empty() && context.workspace != grammar::default_workspace &&
+    if (!context.workspace.empty() && context.workspace != default_workspace &&
         location.backend().type() != "remote") {
       reject({"the root ", root.path, " would be applied in the workspace ", context.workspace,
               ", but the root ", reader->second,
@@ -153,7 +154,7 @@ class ApplyCheck {
   /// Without `-backend-config`, `init` keeps the settings that it recorded the last time.
   void add_recorded(BackendSettings& settings) const {
     const RootBackend& backend = settings.backend();
-    const std::string path = data_path_of(backend.root(), grammar::default_state_file);
+    const std::string path = data_path_of(backend.root(), default_state_file);
     if (system::type_of(path) == system::FileType::missing) return;
     Diagnostics problems;
     const JsonValue record = parse_json_object(contents_of(path), path, problems);

@@ -26,11 +26,11 @@ class RemoteState {
   [[nodiscard]] Data block() {
     if (type_ == "state_store") reject({"terraform_remote_state cannot read a state_store"});
     Object settings = settings_of(backend_.block());
-    if (const ValueReader path = ValueReader(settings.node(), {})["path"];
+    if (const ValueReader path = ValueReader(node_of(settings), {})["path"];
         type_ == "local" && (!path.is_string() || path.as_string().empty()))
-      settings.set("path", rebased(std::string(grammar::default_state_file)));
-    check(ValueReader(settings.node(), {}));
-    return Data(grammar::remote_state_type, remote_state_name(backend_.root().path), where_)
+      settings.set("path", rebased(std::string(default_state_file)));
+    check(ValueReader(node_of(settings), {}));
+    return Data(remote_state_type, remote_state_name(backend_.root().path), where_)
         .set("backend", type_, where_)
         .set("config", settings, where_);
   }
@@ -55,7 +55,7 @@ class RemoteState {
     if (name == comment_property || (type_ == "remote" && name == "project")) return;
     if (name == "tags" && value.is_null()) return;
     if (is_secret(name, value)) return omit(name);
-    const bool is_block = grammar::has_built_in_block(type_, name) ||
+    const bool is_block = has_built_in_block(type_, name) ||
                           (type_ == "s3" && name == "assume_role_with_web_identity");
     if (!is_block || !(value.is_object() || value.is_list())) {
       settings.set(name, value_of(name, value));
@@ -70,7 +70,7 @@ class RemoteState {
   }
 
   void add_nested(Object& settings, std::string_view name, const Object& members) const {
-    const bool is_list = grammar::is_block_list(type_, name, backend_.target());
+    const bool is_list = is_block_list(type_, name, backend_.target());
     settings.set(name, is_list ? Value(List<>().add(members)) : Value(members));
   }
 
@@ -98,7 +98,7 @@ class RemoteState {
 
   std::string text_for_reader(std::string_view name, const std::string& text) {
     const bool is_program = name == "command" && text.find('/') != std::string::npos;
-    if (is_program || grammar::names_file(type_, name)) {
+    if (is_program || names_file(type_, name)) {
       const std::string path = rebased(text);
       // A bare name would be looked up on PATH.
       return is_program && path.find('/') == std::string::npos ? "./" + path : path;
@@ -111,11 +111,11 @@ class RemoteState {
 
   [[nodiscard]] bool is_secret(std::string_view name, const ValueReader& value) const {
     if (value.is_null()) return false;
-    if (!value.is_string()) return grammar::is_credential(type_, name, {});
+    if (!value.is_string()) return is_credential(type_, name, {});
     const std::string text = value.as_string();
     if (name == "conn_str") return PostgresConnection(text).may_hold_secret();
-    return grammar::is_credential(type_, name, text) &&
-           !(grammar::takes_secret_or_path(type_, name) && backend_.root().files.contains(text));
+    return is_credential(type_, name, text) &&
+           !(takes_secret_or_path(type_, name) && backend_.root().files.contains(text));
   }
 
   /// Without its token, the setting that contains it would be invalid, so all of it is left out.
@@ -136,7 +136,7 @@ class RemoteState {
   }
 
   void check(const ValueReader& settings) const {
-    const grammar::BackendRow* const row = grammar::find_backend(type_);
+    const BackendRow* const row = find_backend(type_);
     if (row == nullptr)
       reject({"terraform_remote_state does not know the backend \"", type_, "\""});
     for (std::string_view required = row->required; !required.empty();) {

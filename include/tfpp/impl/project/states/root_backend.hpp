@@ -85,7 +85,7 @@ class RootBackend {
     return block_ ? path_in(root_->path, file_) : root_->path;
   }
   [[nodiscard]] std::source_location where() const noexcept {
-    return block_ && block_.node().is_built() ? block_.where() : root_->where;
+    return block_ && node_of(block_).is_built() ? block_.where() : root_->where;
   }
 
   /// Returns whether `-backend-config` applies, which it does not to `cloud`.
@@ -102,7 +102,7 @@ class RootBackend {
   [[nodiscard]] bool is_expression(const ValueReader& value) const {
     if (!value.is_string()) return value.is_expr();
     // In a loaded JSON file, only the target decides whether this is a template.
-    return value.node().is_verbatim() &&
+    return node_of(value).is_verbatim() &&
            available(grammar::expression_since(grammar::Reading::backend_argument), target_) &&
            text::has_template_markers(value.as_string());
   }

@@ -71,14 +71,14 @@ class RootState {
     }
     if (out.is_exact) return out;
     for (const auto& [name, value] : settings.values())
-      if (name.starts_with(grammar::workspace_tags_setting))
+      if (name.starts_with(workspace_tags_setting))
         out.key += joined({"\n", name, "=", value.value_or("")});
     if (settings.expressions().empty() || !*version.directory) return out;
     Deployment any = any_deployment(version);
     any.is_recorded = true;
     Inventory values(version, &any);
     for (const Value& value : settings.expressions())
-      out.key += values.root_text(ValueReader(value.node(), {}));
+      out.key += values.root_text(ValueReader(node_of(value), {}));
     return out;
   }
 
@@ -108,7 +108,7 @@ struct BackendFiles {
 inline BackendFiles backend_files_of(const RootState& state, const RootVersion& version) {
   BackendFiles out;
   if (!state.backend().takes_files()) return out;
-  for (std::string_view rest = grammar::backend_file_names; version.fetch_below && !rest.empty();) {
+  for (std::string_view rest = backend_file_names; version.fetch_below && !rest.empty();) {
     const std::string_view pattern = grammar::take_word(rest);
     version.fetch_below({}, pattern.substr(pattern.rfind('*')));
   }

@@ -82,7 +82,7 @@ class SharedStates {
       if (!location.is_comparable()) continue;
       // Teams give their roots one key and different prefixes, and never use the default workspace.
       const std::string prefix =
-          location.backend().type() == grammar::s3_workspaces.backend ? location.workspaces() : "";
+          location.backend().type() == s3_workspaces.backend ? location.workspaces() : "";
       const auto [other, is_new] = seen.try_emplace(location.key() + prefix, &location);
       if (!is_new) add(other->second, &location, true);
     }
@@ -176,7 +176,7 @@ class SharedStates {
   /// The local backend keeps the previous version of a state beside it.
   void compare_backups(const std::map<std::string, const StateLocation*>& by_key) {
     for (const StateLocation& location : locations_) {
-      const auto other = by_key.find(joined({location.key(), grammar::state_backup_suffix}));
+      const auto other = by_key.find(joined({location.key(), state_backup_suffix}));
       if (location.backend().type() == "local" && other != by_key.end())
         add((std::min)(&location, other->second), (std::max)(&location, other->second), false,
             "once Terraform writes the backup of one over the other; give that file another name");

@@ -72,9 +72,9 @@ class BackendSettings {
         add(joined({name, ".", member.name}), member.value);
     } else if (value.is_list() && (value[0].is_object() || value.size() == 1)) {
       add(name, value[0]);
-    } else if (backend_->is_expression(value) || (value && holds_expression(value.node()))) {
+    } else if (backend_->is_expression(value) || (value && holds_expression(node_of(value)))) {
       values_[name] = std::nullopt;
-      if (grammar::is_credential(backend_->type(), name, {})) return;
+      if (is_credential(backend_->type(), name, {})) return;
       const bool is_template = value.is_string() && parse_template(value.as_string()).ok();
       expressions_.push_back(is_template ? Value(template_expr(value.as_string()))
                                          : value.to_value());
@@ -125,13 +125,13 @@ class StateLocation {
   StateLocation(const BackendSettings& settings, const StateContext& context)
       : backend_(&settings.backend()), settings_file_(context.settings_file) {
     const std::string_view type = backend_->type();
-    for (const grammar::LocationSetting& row : grammar::location_settings)
+    for (const LocationSetting& row : location_settings)
       if (row.backend == type) parts_.push_back(part_of(row, settings, context));
     if (parts_.empty()) parts_.push_back(all_of(settings));
     if (type == "local") locate_file(settings, context);
     if (type == "remote") select_workspace(settings, context);
     add_workspace(settings, context);
-    if (grammar::joins_prefix_and_key(type)) join_prefix_and_key();
+    if (joins_prefix_and_key(type)) join_prefix_and_key();
     if (type == "pg") split_connection();
     for (Part& part : parts_)
       if (part.is_comparable) part.text = normalized(part.name, part.text);
@@ -181,7 +181,7 @@ class StateLocation {
     return out;
   }
 
-  static Part part_of(const grammar::LocationSetting& row, const BackendSettings& settings,
+  static Part part_of(const LocationSetting& row, const BackendSettings& settings,
                       const StateContext& context) {
     const auto& values = settings.values();
     for (std::string_view names = row.names; !names.empty();) {
@@ -195,10 +195,10 @@ class StateLocation {
     const std::string_view name = row.names.substr(0, row.names.find(' '));
     if (context.variable && !row.variable.empty())
       if (std::string text = context.variable(row.variable); !text.empty()) return {name, text};
-    if (row.unset == grammar::Unset::fallback)
+    if (row.unset == Unset::fallback)
       return {name, std::string(row.fallback), row.variable.empty() || context.variable != nullptr,
               true, true};
-    return {name, {}, false, row.unset == grammar::Unset::ambient};
+    return {name, {}, false, row.unset == Unset::ambient};
   }
 
   /// Any setting of an unknown backend or of a state store may be the one that locates the state.
@@ -213,9 +213,9 @@ class StateLocation {
 
   void locate_file(const BackendSettings& settings, const StateContext& context) {
     Part& part = parts_[0];
-    if (!context.workspace.empty() && context.workspace != grammar::default_workspace) {
-      part = part_of(grammar::local_workspaces, settings, context);
-      part.text += joined({"/", context.workspace, "/", grammar::default_state_file});
+    if (!context.workspace.empty() && context.workspace != default_workspace) {
+      part = part_of(local_workspaces, settings, context);
+      part.text += joined({"/", context.workspace, "/", default_state_file});
     }
     file_ = part.text;
     part.text = file_named(part.text, context);
@@ -246,7 +246,7 @@ class StateLocation {
   void select_partition() {
     Part& region = parts_.back();
     if (!parts_[2].text.empty()) region = {region.name, {}, false};
-    region.text = grammar::partition_of(region.text);
+    region.text = partition_of(region.text);
   }
 
   /// The environment supplies what a connection string leaves out.
@@ -260,7 +260,7 @@ class StateLocation {
 
   void select_workspace(const BackendSettings& settings, const StateContext& context) {
     Part& part = parts_.back();
-    if (part.name == grammar::workspace_prefix_setting) {
+    if (part.name == workspace_prefix_setting) {
       part.text += context.workspace.empty() ? "*" : context.workspace;
     } else if (!context.workspace.empty() && !settings.values().contains(part.name)) {
       part = {part.name, context.workspace};
@@ -268,8 +268,8 @@ class StateLocation {
   }
 
   void add_workspace(const BackendSettings& settings, const StateContext& context) {
-    if (context.workspace.empty() || context.workspace == grammar::default_workspace) return;
-    for (const grammar::WorkspaceAffix& row : grammar::workspace_affixes) {
+    if (context.workspace.empty() || context.workspace == default_workspace) return;
+    for (const WorkspaceAffix& row : workspace_affixes) {
       if (row.backend != backend_->type()) continue;
       Part& part = *std::ranges::find(parts_, row.setting, &Part::name);
       if (row.start == nullptr) {
@@ -292,19 +292,19 @@ class StateLocation {
   }
 
   [[nodiscard]] std::string normalized(std::string_view name, const std::string& text) const {
-    switch (grammar::location_form(backend_->type(), name)) {
-      case grammar::LocationForm::url: {
+    switch (location_form(backend_->type(), name)) {
+      case LocationForm::url: {
         const std::string place = UrlParts(text).place();
-        return grammar::is_usual_endpoint(backend_->type(), place) ? std::string() : place;
+        return is_usual_endpoint(backend_->type(), place) ? std::string() : place;
       }
-      case grammar::LocationForm::any_case:
+      case LocationForm::any_case:
         return in_lowercase(text);
-      case grammar::LocationForm::object_path: {
+      case LocationForm::object_path: {
         const std::string path = PathText(filesystem_path("./" + text + '/').lexically_normal());
         return path == "./" ? "." : path;
       }
-      case grammar::LocationForm::postgres_connection:
-      case grammar::LocationForm::exact:
+      case LocationForm::postgres_connection:
+      case LocationForm::exact:
         break;
     }
     return text;

@@ -34,7 +34,7 @@ inline void save_variables(const Object& variables, const std::filesystem::path&
     throw Error("the variables option contains an expression; pass literal values instead");
   StringOutput out(256);
   JsonValueWriter(out, {.layout = Layout::compact})
-      .write_value(variables.node(), TextForm::literal);
+      .write_value(node_of(variables), TextForm::literal);
   save_text(out.take(), file);
 }
 

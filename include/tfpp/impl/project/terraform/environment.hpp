@@ -83,7 +83,7 @@ inline std::string selected_workspace(const std::filesystem::path& directory,
   std::string name =
       read_file((data_directory(directory, options) / "environment").native(), ignored);
   name.erase(name.find_last_not_of(" \t\r\n") + 1);
-  return name.empty() ? std::string(grammar::default_workspace) : name;
+  return name.empty() ? std::string(default_workspace) : name;
 }
 
 inline bool is_inside(const std::filesystem::path& path, const std::filesystem::path& directory) {

@@ -39,7 +39,7 @@ inline ProjectApplyOptions without_redirection(ProjectApplyOptions options) {
         run->environment.push_back({name, std::nullopt});
     }
   }
-  if (workspace == grammar::default_workspace)
+  if (workspace == default_workspace)
     options.apply.run.environment.push_back({"TF_WORKSPACE", workspace});
   // Applying to the default workspace instead could be just as wrong.
   if (workspace != variable_in(options.apply.run, "TF_WORKSPACE")) {

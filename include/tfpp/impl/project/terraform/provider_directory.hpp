@@ -57,8 +57,8 @@ inline void share_providers(const std::filesystem::path& scratch,
   document.add(settings, Resource("terraform_data", "built_in"));
   document.save((scratch / "main.tf.json").native());
   std::error_code ignored;  // Terraform reports what is missing.
-  std::filesystem::copy_file(directory / grammar::dependency_lock_file,
-                             scratch / grammar::dependency_lock_file, ignored);
+  std::filesystem::copy_file(directory / dependency_lock_file, scratch / dependency_lock_file,
+                             ignored);
   std::filesystem::create_directory(scratch / ".terraform", ignored);
   std::filesystem::create_directory_symlink(data / "providers", scratch / ".terraform/providers",
                                             ignored);

@@ -27,13 +27,12 @@ TFPP_INLINE WorkingDirectory::WorkingDirectory(TerraformProgram program,
                                                const std::filesystem::path& path)
     : program_(std::move(program)), path_(std::filesystem::absolute(path)) {}
 
-TFPP_INLINE WorkingDirectory WorkingDirectory::in_scratch(TerraformProgram program,
-                                                          const TemporaryDirectory& scratch,
-                                                          const std::string& below) {
-  WorkingDirectory directory(std::move(program),
-                             below.empty() ? scratch.path() : scratch.path() / below);
-  directory.is_scratch_ = true;
-  return directory;
+TFPP_INLINE WorkingDirectory::WorkingDirectory(TerraformProgram program,
+                                               const TemporaryDirectory& scratch,
+                                               const std::string& below)
+    : WorkingDirectory(std::move(program),
+                       below.empty() ? scratch.path() : scratch.path() / below) {
+  is_scratch_ = true;
 }
 
 TFPP_INLINE bool WorkingDirectory::save(const std::string& file, const Document& document,
@@ -134,11 +133,6 @@ TFPP_INLINE Plan WorkingDirectory::plan(const PlanOptions& options) const {
   return plan;
 }
 
-TFPP_INLINE Plan WorkingDirectory::show_plan(const std::filesystem::path& file,
-                                             const RunOptions& options) const {
-  return detail::plan_from(run_show(file, options));
-}
-
 TFPP_INLINE ApplyResult WorkingDirectory::apply(const ApplyOptions& options) const {
   const TemporaryDirectory scratch;
   detail::CommandLine line("apply");
@@ -212,9 +206,9 @@ TFPP_INLINE CommandOutput WorkingDirectory::call(const std::vector<std::string>&
   std::vector<std::filesystem::path> removed;
   if (!scratch.empty()) removed.push_back(scratch);
   if (is_scratch_) removed.push_back(path_);
-  return program_.run_with_scratch(arguments, path_,
-                                   is_scratch_ ? detail::for_scratch_directory(options) : options,
-                                   std::move(removed));
+  return detail::Access::run_with_scratch(
+      program_, arguments, path_, is_scratch_ ? detail::for_scratch_directory(options) : options,
+      std::move(removed));
 }
 
 TFPP_INLINE CommandOutput WorkingDirectory::call_without_backend(
@@ -227,7 +221,7 @@ TFPP_INLINE CommandOutput WorkingDirectory::call_without_backend(
                           provider_selections(options));
   options.environment.push_back({"TF_DATA_DIR", {}});
   options.environment.push_back({"TF_WORKSPACE", {}});
-  return in_scratch(program_, scratch).call(arguments, quiet(std::move(options)));
+  return WorkingDirectory(program_, scratch, "").call(arguments, quiet(std::move(options)));
 }
 
 TFPP_INLINE Diagnostics WorkingDirectory::redirections(std::string_view command, bool uses_state,

@@ -41,7 +41,7 @@ constexpr Text locals[] = {{"text", "${x}!"},
                            {"set", R"(${length(fileset(".", "a*"))})"}};
 
 /// A scope with files, directories, and local values that hold templates.
-class Disk final : public tfpp::EvaluationScope {
+class Disk final : public tfpp::detail::EvaluationHooks {
  public:
   using Entries = std::vector<tfpp::DirectoryEntry>;
 

@@ -11,7 +11,7 @@ namespace evaluate_network_functions_tests {
 
 using namespace tfpp_test;
 
-struct WithNewerFunctions final : tfpp::EvaluationScope {
+struct WithNewerFunctions final : tfpp::detail::EvaluationHooks {
   bool may_have_function(std::string_view /*name*/) override { return true; }
 };
 

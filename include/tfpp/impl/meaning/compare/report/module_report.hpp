@@ -217,11 +217,11 @@ class ModuleReport {
       locations.push_back(where);
     };
     for (const BlockView& view : after.blocks()) {
-      remember(view.address(), view.node().where());
+      remember(view.address(), node_of(view).where());
       if (view.row() != grammar::locals_block) continue;
-      for (const ArgumentRef local : view.node().items().arguments()) {
+      for (const ArgumentRef local : node_of(view).items().arguments()) {
         remember(BlockAddress::of_local(local.name()).text(),
-                 local.is_built() ? local.where() : view.node().where());
+                 local.is_built() ? local.where() : node_of(view).where());
       }
     }
     for (ReportSection& section : sections) {

@@ -71,7 +71,7 @@ class StatedMoves {
   };
 
   static End end_in(const BlockView& block, std::string_view argument) {
-    const std::string_view text = argument_text_of(block.node(), argument);
+    const std::string_view text = argument_text_of(node_of(block), argument);
     const std::optional<InstanceAddress> parsed = InstanceAddress::parse(text);
     if (!parsed || parsed->steps.empty()) return {std::string(text)};
     const bool is_in_module = parsed->steps.size() > 1;

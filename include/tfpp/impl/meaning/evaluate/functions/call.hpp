@@ -122,7 +122,7 @@ inline bool are_wholly_known(const FunctionCall& call) {
 
 inline bool have_marks(const FunctionCall& call) {
   return std::any_of(call.arguments.begin(), call.arguments.end(), [](const EvaluatedValue& one) {
-    return one.deep_marks() != EvaluatedMarks::none;
+    return deep_marks_of(one) != EvaluatedMarks::none;
   });
 }
 

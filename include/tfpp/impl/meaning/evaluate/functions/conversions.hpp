@@ -18,10 +18,10 @@ inline CallResult to_type(const FunctionCall& call, const EvaluatedType& type) {
   Converted result = convert(given, type, call.budget());
   if (!result.ok()) return fail(call.why_not(given, type), 0);
   // Terraform does not infer the element type of an unknown collection.
-  if (!given.is_known()) return {EvaluatedValue::unknown(type).with_marks(given.marks()), {}};
+  if (!given.is_known()) return {with_marks(EvaluatedValue::unknown(type), marks_of(given)), {}};
   // The elements may be beyond tfpp, but the kind of collection is certain.
   if (result.value.type().is_dynamic())
-    return {EvaluatedValue::unknown(type).with_marks(result.value.marks()), {}};
+    return {with_marks(EvaluatedValue::unknown(type), marks_of(result.value)), {}};
   return {std::move(result.value), {}, result.has_unread_number && !Numbers::has_library()};
 }
 
@@ -43,16 +43,16 @@ inline CallResult toset(const FunctionCall& call) { return to_type(call, Evaluat
 // ---- marks
 
 inline CallResult sensitive(const FunctionCall& call) {
-  return {call[0].with_marks(EvaluatedMarks::sensitive), {}};
+  return {with_marks(call[0], EvaluatedMarks::sensitive), {}};
 }
 
 inline CallResult nonsensitive(const FunctionCall& call) {
-  const EvaluatedMarks rest = without_mark(call[0].marks(), EvaluatedMarks::sensitive);
-  return {call[0].unmarked().with_marks(rest), {}};
+  const EvaluatedMarks rest = without_mark(marks_of(call[0]), EvaluatedMarks::sensitive);
+  return {with_marks(unmarked(call[0]), rest), {}};
 }
 
 inline CallResult issensitive(const FunctionCall& call) {
-  const bool is_marked = has_mark(call[0].marks(), EvaluatedMarks::sensitive);
+  const bool is_marked = has_mark(marks_of(call[0]), EvaluatedMarks::sensitive);
   if (call[0].is_known()) return known_bool(is_marked);
   // OpenTofu has no answer for any unknown value.
   if (is_marked && call.evaluator.scope().product() != grammar::Product::opentofu)
@@ -61,11 +61,11 @@ inline CallResult issensitive(const FunctionCall& call) {
 }
 
 inline EvaluatedValue without_ephemeral(const EvaluatedValue& value, EvaluationBudget& budget) {
-  if (!has_mark(value.deep_marks(), EvaluatedMarks::ephemeral)) return value;
-  if (has_mark(value.marks(), EvaluatedMarks::ephemeral)) {
-    return (value.is_known() ? EvaluatedValue::null(value.type())
-                             : EvaluatedValue::unknown(value.type()))
-        .with_marks(without_mark(value.marks(), EvaluatedMarks::ephemeral));
+  if (!has_mark(deep_marks_of(value), EvaluatedMarks::ephemeral)) return value;
+  if (has_mark(marks_of(value), EvaluatedMarks::ephemeral)) {
+    return with_marks((value.is_known() ? EvaluatedValue::null(value.type())
+                                        : EvaluatedValue::unknown(value.type())),
+                      without_mark(marks_of(value), EvaluatedMarks::ephemeral));
   }
   if (!budget.spend(cost::collection + cost::element * value.size())) return {};
   std::vector<EvaluatedValue> parts;

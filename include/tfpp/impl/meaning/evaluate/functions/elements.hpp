@@ -42,7 +42,7 @@ inline CallResult length(const FunctionCall& call) {
   EvaluatedValue result = EvaluatedValue::unknown(EvaluatedType::number());
   if (size)
     result = size->low == size->high ? EvaluatedValue::count(size->low) : result.within(*size);
-  return known(result.with_marks(given.marks()));
+  return known(with_marks(result, marks_of(given)));
 }
 
 /// Compares two values. The answer is unknown once the budget is exhausted.
@@ -95,7 +95,7 @@ inline CallResult element(const FunctionCall& call) {
   }
   const auto at = static_cast<std::size_t>(rest < 0 ? rest + size : rest);
   if (!from.is_known()) return unknown(from.type().elements()[at]);
-  return known(from.elements()[at].with_marks(from.marks()));
+  return known(with_marks(from.elements()[at], marks_of(from)));
 }
 
 inline CallResult only_element(const FunctionCall& call) {
@@ -121,8 +121,8 @@ inline CallResult coalesce(const FunctionCall& call) {
   if (!common.type) return fail("they must all have the same type");
   for (const EvaluatedValue& one : call.arguments) {
     EvaluatedValue candidate = convert(one, *common.type, call.budget()).value;
-    EvaluationScope& scope = call.evaluator.scope();
-    if (candidate.known_content() != nullptr && scope.keeps_text_parts() &&
+    EvaluationHooks& scope = call.evaluator.scope();
+    if (Access::known_content(candidate) != nullptr && scope.keeps_text_parts() &&
         (has_known_text(candidate) || &one == &call.arguments.back()))
       return known(scope.is_deployed() ? candidate : with_parts_of(candidate));
     if (!candidate.is_known()) return unknown(*common.type);

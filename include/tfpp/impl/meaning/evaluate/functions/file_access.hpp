@@ -19,7 +19,7 @@ namespace tfpp::detail::functions {
 namespace reading {
 
 /// Returns the program that a scope evaluates for. If the version is unknown, it is the newest.
-inline std::optional<grammar::Target> program_of(EvaluationScope& scope) {
+inline std::optional<grammar::Target> program_of(EvaluationHooks& scope) {
   if (const std::optional<grammar::Target> target = scope.target()) return target;
   if (const std::optional<grammar::Product> product = scope.product())
     return grammar::Target{*product};
@@ -27,11 +27,11 @@ inline std::optional<grammar::Target> program_of(EvaluationScope& scope) {
 }
 
 /// Returns whether the program has a feature. The default program is the newest Terraform.
-inline bool has_feature(EvaluationScope& scope, grammar::Since since) {
+inline bool has_feature(EvaluationHooks& scope, grammar::Since since) {
   return grammar::available(since, program_of(scope).value_or(grammar::Target()));
 }
 
-inline bool is_opentofu(EvaluationScope& scope) {
+inline bool is_opentofu(EvaluationHooks& scope) {
   return program_of(scope).value_or(grammar::Target()).product == grammar::Product::opentofu;
 }
 

@@ -134,7 +134,7 @@ inline FileSearch::Outcome search_as_opentofu(FileSearch& files, const std::stri
 }
 
 inline CallResult file_set(const FunctionCall& call) {
-  EvaluationScope& scope = call.evaluator.scope();
+  EvaluationHooks& scope = call.evaluator.scope();
   if (!scope.may_read_files()) return reading::fail_forbidden();
   if (!are_known(call))
     return reading::for_unknown_path(call, EvaluatedType::set(EvaluatedType::string()));
@@ -156,8 +156,8 @@ inline CallResult file_set(const FunctionCall& call) {
                                           : files.search(pattern);
   if (outcome == FileSearch::Outcome::undecided) return {};
   if (outcome == FileSearch::Outcome::complete) {
-    return known(EvaluatedValue::set(EvaluatedType::string(), files.take_files())
-                     .with_marks(call[0].marks() | call[1].marks()));
+    return known(with_marks(EvaluatedValue::set(EvaluatedType::string(), files.take_files()),
+                            marks_of(call[0]) | marks_of(call[1])));
   }
   const std::string start = joined({"the pattern ", call.shown(pattern), " is malformed; "});
   if (form_of(pattern) == Form::malformed)

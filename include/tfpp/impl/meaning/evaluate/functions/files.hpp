@@ -19,14 +19,14 @@ inline CallResult fileexists(const FunctionCall& call) {
   if (kind == ReferencedFile::Kind::unknown) return {};
   if (kind == ReferencedFile::Kind::directory) return fail(shown_path(call) + " is a directory");
   return known(
-      EvaluatedValue::boolean(kind == ReferencedFile::Kind::file).with_marks(call[0].marks()));
+      with_marks(EvaluatedValue::boolean(kind == ReferencedFile::Kind::file), marks_of(call[0])));
 }
 
 inline CallResult file(const FunctionCall& call) {
   if (!are_known(call) && call.evaluator.scope().may_read_files())
     return reading::for_unknown_path(call, EvaluatedType::string());
   if (std::optional<CallResult> result = unless_text(call)) return std::move(*result);
-  return known(EvaluatedValue::string(*call.file.content).with_marks(call[0].marks()));
+  return known(with_marks(EvaluatedValue::string(*call.file.content), marks_of(call[0])));
 }
 
 inline constexpr NamedBehavior files_family[] = {

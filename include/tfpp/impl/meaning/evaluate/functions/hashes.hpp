@@ -39,7 +39,7 @@ template <Hash Algorithm, Spelling Spell = text::to_hex>
 CallResult of_file(const FunctionCall& call) {
   std::optional<CallResult> result = unless_readable(call, CallProblem::no_argument);
   if (call.file.kind == ReferencedFile::Kind::file && !call.file.content) {
-    EvaluationScope& scope = call.evaluator.scope();
+    EvaluationHooks& scope = call.evaluator.scope();
     scope.with_large_file(pathnames::from_working_directory(scope, call[0].as_string()),
                           [&](std::string_view bytes) {
                             if (call.budget().spend(bytes.size() / 256))

@@ -161,12 +161,12 @@ inline CallResult jsonencode(const FunctionCall& call) {
 inline CallResult json_start(const FunctionCall& call) {
   const EvaluatedValue& given = call[0];
   if (!given.is_never_null()) return {};
-  if (!given.has_known_kind())
-    return known(EvaluatedValue::starting_with("").with_json_content(given));
+  if (!Access::has_known_kind(given))
+    return known(Access::with_json_content(EvaluatedValue::starting_with(""), given));
   if (given.kind() == EvaluatedKind::string) return known(EvaluatedValue::starting_with("\""));
   if (given.type().is_primitive()) return {};
-  return known(EvaluatedValue::starting_with(given.type().is_sequence() ? "[" : "{")
-                   .with_json_content(given));
+  return known(Access::with_json_content(
+      EvaluatedValue::starting_with(given.type().is_sequence() ? "[" : "{"), given));
 }
 
 inline constexpr NamedBehavior json_family[] = {

@@ -21,9 +21,10 @@ using Values = std::vector<EvaluatedValue>;
 
 /// Returns a tuple if `like` is one, and a list otherwise, with the marks of `like`.
 inline CallResult sequence_like(const EvaluatedValue& like, Values elements) {
-  return known((is_tuple(like) ? EvaluatedValue::tuple(std::move(elements))
-                               : EvaluatedValue::list(like.type().element(), std::move(elements)))
-                   .with_marks(like.marks()));
+  return known(with_marks(
+      (is_tuple(like) ? EvaluatedValue::tuple(std::move(elements))
+                      : EvaluatedValue::list(like.type().element(), std::move(elements))),
+      marks_of(like)));
 }
 
 template <class T>
@@ -49,7 +50,7 @@ inline CallResult concat_lists(const FunctionCall& call, const EvaluatedType& ty
   if (has_known_types && !list.has_known_type()) return unknown();
   OpenTypes open(list, call.budget());
   for (const EvaluatedValue& one : call.arguments) open.add(one);
-  return known(open.certain_part().with_marks(marks));
+  return known(with_marks(open.certain_part(), marks));
 }
 
 inline CallResult concat_tuples(const FunctionCall& call, EvaluatedMarks marks) {
@@ -70,7 +71,7 @@ inline CallResult concat_tuples(const FunctionCall& call, EvaluatedMarks marks) 
     }
   }
   if (!is_known) return unknown(EvaluatedType::tuple(std::move(types)));
-  return known(EvaluatedValue::tuple(std::move(all)).with_marks(marks));
+  return known(with_marks(EvaluatedValue::tuple(std::move(all)), marks));
 }
 
 inline CallResult concat(const FunctionCall& call) {
@@ -79,7 +80,7 @@ inline CallResult concat(const FunctionCall& call) {
   bool are_lists = true;
   std::vector<EvaluatedType> types;
   for (const EvaluatedValue& one : call.arguments) {
-    marks = marks | one.marks();
+    marks = marks | marks_of(one);
     are_lists = are_lists && is_list(one);
     types.push_back(one.type());
     if (!call.budget().spend(cost::element *
@@ -99,7 +100,7 @@ struct Flattened {
   bool is_known = true;
 
   void add(const EvaluatedValue& sequence, EvaluationBudget& budget) {
-    marks = marks | sequence.marks();
+    marks = marks | marks_of(sequence);
     if (!sequence.has_known_size() || !sequence.has_known_order() ||
         !budget.spend(cost::element * sequence.size())) {
       is_known = false;
@@ -124,8 +125,8 @@ inline CallResult flatten(const FunctionCall& call) {
     return from.is_wholly_known() ? fail_type("a list, set or tuple", from) : unknown();
   Flattened flat;
   flat.add(from, call.budget());
-  return known((flat.is_known ? EvaluatedValue::tuple(std::move(flat.all)) : EvaluatedValue())
-                   .with_marks(flat.marks));
+  return known(with_marks(
+      (flat.is_known ? EvaluatedValue::tuple(std::move(flat.all)) : EvaluatedValue()), flat.marks));
 }
 
 inline CallResult reverse(const FunctionCall& call) {
@@ -181,8 +182,8 @@ inline CallResult chunklist(const FunctionCall& call) {
     chunks.push_back(
         EvaluatedValue::list(from.type().element(), part(from.elements(), begin, end)));
   }
-  return known(EvaluatedValue::list(from.type(), std::move(chunks))
-                   .with_marks(from.marks() | call[1].marks()));
+  return known(with_marks(EvaluatedValue::list(from.type(), std::move(chunks)),
+                          marks_of(from) | marks_of(call[1])));
 }
 
 }  // namespace lists

@@ -37,7 +37,7 @@ inline CallResult keys(const FunctionCall& call) {
   } else if (given.is_known()) {
     all = EvaluatedValue::list(EvaluatedType::string(), std::move(names));
   }
-  return known(all.with_marks(given.marks()));
+  return known(with_marks(all, marks_of(given)));
 }
 
 inline CallResult values(const FunctionCall& call) {
@@ -51,9 +51,10 @@ inline CallResult values(const FunctionCall& call) {
                        ? EvaluatedType::list(given.type().element())
                        : EvaluatedType::tuple(TypeRules::attribute_types({given.type()})));
   }
-  return known((is_map(given) ? EvaluatedValue::list(given.type().element(), given.elements())
-                              : EvaluatedValue::tuple(given.elements()))
-                   .with_marks(given.marks()));
+  return known(
+      with_marks((is_map(given) ? EvaluatedValue::list(given.type().element(), given.elements())
+                                : EvaluatedValue::tuple(given.elements())),
+                 marks_of(given)));
 }
 
 inline CallResult lookup_in_object(const FunctionCall& call) {
@@ -91,7 +92,7 @@ inline CallResult lookup(const FunctionCall& call) {
   }
   if (!has_members(from)) return fail_type("a map", from, 0);
   CallResult result = is_map(from) ? lookup_in_map(call) : lookup_in_object(call);
-  if (result.value) result.value = result.value->with_marks(from.marks() | call[1].marks());
+  if (result.value) result.value = with_marks(*result.value, marks_of(from) | marks_of(call[1]));
   return result;
 }
 
@@ -121,7 +122,7 @@ inline CallResult merged(const FunctionCall& call, bool are_same) {
     if (is_set(part) && part.size() > 0) return unknown();
     if (part.type().is_primitive() || (!has_members(part) && part.size() > 0))
       return fail_type("a map or object", part);
-    marks = marks | part.marks();
+    marks = marks | marks_of(part);
     for (std::size_t i = 0; i < part.size(); ++i) {
       if (!call.budget().spend(cost::member + cost::of_text(part.key(i)))) return {};
       members.push_back({part.key(i), part.elements()[i]});
@@ -129,11 +130,12 @@ inline CallResult merged(const FunctionCall& call, bool are_same) {
   }
   const EvaluatedValue& first = call[0];
   if (are_same && is_map(first))
-    return known(EvaluatedValue::map(first.type().element(), std::move(members)).with_marks(marks));
+    return known(
+        with_marks(EvaluatedValue::map(first.type().element(), std::move(members)), marks));
   // Depending on the version, merging only null objects of one type fails.
   if (are_same && members.empty() && is_object(first) && !first.type().attributes().empty())
     return unknown();
-  return known(EvaluatedValue::object(std::move(members)).with_marks(marks));
+  return known(with_marks(EvaluatedValue::object(std::move(members)), marks));
 }
 
 inline CallResult merge(const FunctionCall& call) {
@@ -156,9 +158,9 @@ inline CallResult zipmap(const FunctionCall& call) {
   const EvaluatedType type =
       is_list(from) ? EvaluatedType::map(from.type().element()) : EvaluatedType();
   const EvaluatedMarks marks =
-      are_known(call) ? names.marks() | from.marks() : EvaluatedMarks::none;
+      are_known(call) ? marks_of(names) | marks_of(from) : EvaluatedMarks::none;
   if (!names.is_wholly_known() || (is_list(from) && !from.is_known()))
-    return known(EvaluatedValue::unknown(type).with_marks(marks));
+    return known(with_marks(EvaluatedValue::unknown(type), marks));
   const std::size_t size = is_list(from) ? from.size() : from.type().elements().size();
   if (names.size() != size) {
     return fail(joined({"there are ", std::to_string(names.size()), " keys and ",
@@ -177,7 +179,7 @@ inline CallResult zipmap(const FunctionCall& call) {
                                     ? EvaluatedValue::map(from.type().element(), std::move(members))
                                     : EvaluatedValue::object(std::move(members));
   if (!from.is_known()) return unknown(zipped.type());
-  return known(zipped.with_marks(marks | names.deep_marks()));
+  return known(with_marks(zipped, marks | deep_marks_of(names)));
 }
 
 inline CallResult transpose(const FunctionCall& call) {

@@ -3,6 +3,7 @@
 
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/float_bits.hpp>
+#include <tfpp/impl/meaning/evaluate/arithmetic.hpp>
 #include <tfpp/impl/meaning/evaluate/convert.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/call.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/powers.hpp>

@@ -65,7 +65,7 @@ inline std::string relative_path(const Names& base, const Names& target) {
 
 /// Makes an absolute path relative if it is near a known working directory. Paths elsewhere depend
 /// on the machine.
-inline std::string from_working_directory(EvaluationScope& scope, std::string_view path) {
+inline std::string from_working_directory(EvaluationHooks& scope, std::string_view path) {
   const std::string directory = path.starts_with('/') ? scope.known_working_directory() : "";
   const Names base = names_of(directory);
   const Names target = names_of(path);

@@ -130,7 +130,7 @@ inline CallResult setproduct(const FunctionCall& call) {
     const EvaluatedValue& one = call[i];
     if (!one.type().is_sequence()) return fail_type("a set or list", one, i);
     if (is_set(one)) kind = EvaluatedKind::set;
-    marks = marks | one.marks();
+    marks = marks | marks_of(one);
     are_counted = are_counted && one.has_known_size();
     if (!is_tuple(one)) {
       types.push_back(one.type().element());
@@ -143,10 +143,10 @@ inline CallResult setproduct(const FunctionCall& call) {
       types.push_back(std::move(*common.type));
     }
   }
-  if (are_counted) return known(product(call, kind, std::move(types)).with_marks(marks));
+  if (are_counted) return known(with_marks(product(call, kind, std::move(types)), marks));
   const EvaluatedType type =
       EvaluatedType::collection(kind, EvaluatedType::tuple(std::move(types)));
-  return known(unknown_product(call, type).with_marks(marks));
+  return known(with_marks(unknown_product(call, type), marks));
 }
 
 }  // namespace sets

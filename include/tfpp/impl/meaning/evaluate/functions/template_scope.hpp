@@ -29,7 +29,7 @@ struct Setting {
 class TemplateScope final : public ForwardingScope {
  public:
   /// @param variables a map or object
-  TemplateScope(EvaluationScope& module, const EvaluatedValue& variables, Setting setting)
+  TemplateScope(EvaluationHooks& module, const EvaluatedValue& variables, Setting setting)
       : ForwardingScope(module), module_(module), variables_(variables), setting_(setting) {}
 
   ReferencedValue value_of(const SyntaxNode& reference) override {
@@ -53,7 +53,7 @@ class TemplateScope final : public ForwardingScope {
   bool hides_values() override { return setting_.has_secret || module_.hides_values(); }
 
  private:
-  EvaluationScope& module_;
+  EvaluationHooks& module_;
   const EvaluatedValue& variables_;
   Setting setting_;
 };

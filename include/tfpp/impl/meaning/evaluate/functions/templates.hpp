@@ -81,7 +81,7 @@ struct Template {
 
 /// Evaluates a template with the variables of a call. Adds no marks to the result.
 inline CallResult render(const FunctionCall& call, const Template& given) {
-  EvaluationScope& outer = call.evaluator.scope();
+  EvaluationHooks& outer = call.evaluator.scope();
   // Each template has an evaluator of its own, so this sum is what bounds the stack.
   const std::size_t depth = outer.template_depth();
   if (depth > TreeEvaluator::max_depth / 2 || (depth != 0 && !reading::program_of(outer)) ||
@@ -101,7 +101,7 @@ inline CallResult render(const FunctionCall& call, const Template& given) {
   }
   const bool has_secret = have_marks(call) || call.evaluator.secrecy() != EvaluatedMarks::none;
   if (has_secret && !call.budget().spend(call[1].weight())) return {};
-  const EvaluatedValue variables = given.keeps_marks ? call[1] : call[1].deeply_unmarked();
+  const EvaluatedValue variables = given.keeps_marks ? call[1] : deeply_unmarked(call[1]);
   // The call itself takes as much stack as a few levels.
   const Setting setting{depth + height_of(parsed.tree()) + 4, given.is_without_files, has_secret};
   TemplateScope scope(outer, variables, setting);
@@ -110,7 +110,7 @@ inline CallResult render(const FunctionCall& call, const Template& given) {
   if (!result.ok()) {
     const EvaluationProblem& first = result.problems.front();
     // The detail quotes names from the template.
-    const bool is_public = call[0].marks() == EvaluatedMarks::none;
+    const bool is_public = marks_of(call[0]) == EvaluatedMarks::none;
     call.evaluator.worded(SecretWording::of(first));
     return given.fail_at(first.begin, first.summary,
                          is_public ? std::string_view(first.detail) : hidden_text,
@@ -125,15 +125,15 @@ inline CallResult render(const FunctionCall& call, const Template& given) {
 /// Adds marks to a result. A result without a value becomes an unknown value of `type`.
 inline CallResult marked(CallResult result, EvaluatedMarks marks, const EvaluatedType& type = {}) {
   if (result.problem) return result;
-  return known(result.value.value_or(EvaluatedValue::unknown(type)).with_marks(marks));
+  return known(with_marks(result.value.value_or(EvaluatedValue::unknown(type)), marks));
 }
 
 inline CallResult template_file(const FunctionCall& call) {
-  const EvaluatedMarks marks = call[0].marks() | call[1].deep_marks();
+  const EvaluatedMarks marks = marks_of(call[0]) | deep_marks_of(call[1]);
   // Terraform checks the arguments only when both are known.
   if (!are_known(call)) {
     const bool has_all = reading::has_feature(call.evaluator.scope(), marked_unknown_files_since);
-    return marked({}, has_all ? marks : call[1].deep_marks());
+    return marked({}, has_all ? marks : deep_marks_of(call[1]));
   }
   if (std::optional<CallResult> result = unless_text(call)) {
     if (result->problem) return std::move(*result);
@@ -146,16 +146,16 @@ inline CallResult template_file(const FunctionCall& call) {
 /// In OpenTofu, the result has any type, and only the marks of the variables that it uses.
 inline CallResult template_string_of_opentofu(const FunctionCall& call) {
   // Variables that are marked as a whole crash OpenTofu 1.11.
-  if (!are_known(call) || call[1].marks() != EvaluatedMarks::none) return unknown();
+  if (!are_known(call) || marks_of(call[1]) != EvaluatedMarks::none) return unknown();
   return marked(
       render(call, {.source = call[0].as_string(), .name = "the template", .keeps_marks = true}),
-      call[0].marks());
+      marks_of(call[0]));
 }
 
 inline CallResult template_string(const FunctionCall& call) {
   if (reading::is_opentofu(call.evaluator.scope())) return template_string_of_opentofu(call);
   const EvaluatedType type = EvaluatedType::string();
-  if (!are_known(call)) return marked({}, call[1].deep_marks(), type);
+  if (!are_known(call)) return marked({}, deep_marks_of(call[1]), type);
   CallResult result = render(call, {.source = call[0].as_string(),
                                     .name = "the template",
                                     .argument = 0,
@@ -166,7 +166,7 @@ inline CallResult template_string(const FunctionCall& call) {
                  ? known(std::move(as_text.value))
                  : reading::fail_in_terraform(call, "the template must evaluate to a string");
   }
-  return marked(std::move(result), call[0].marks() | call[1].deep_marks(), type);
+  return marked(std::move(result), marks_of(call[0]) | deep_marks_of(call[1]), type);
 }
 
 }  // namespace tfpp::detail::functions::rendering

@@ -18,7 +18,7 @@ namespace tfpp::detail::functions {
 
 /// Evaluates the text that `decode_tfvars` reads. It is also the scope of the values, which can
 /// refer to nothing. Its messages do not quote the text.
-class TfvarsReader final : public EvaluationScope {
+class TfvarsReader final : public EvaluationHooks {
  public:
   explicit TfvarsReader(const FunctionCall& call) : call_(call), text_(call[0].as_string()) {}
 

@@ -70,7 +70,7 @@ inline CallResult tagged_number(std::string_view word) {
   std::string digits;
   for (const char c : word)
     if (c != '_') digits += c;
-  return grammar::converts_to_number(digits) ? parsed_number(digits) : prefixed_integer(digits);
+  return converts_to_number(digits) ? parsed_number(digits) : prefixed_integer(digits);
 }
 
 /// Returns whether a scalar is a number even without a tag.
@@ -80,8 +80,7 @@ inline bool looks_like_number(std::string_view word) {
   if (word.size() > 2 && word.starts_with("0x"))
     return word.find_first_not_of("0123456789abcdefABCDEF", 2) == npos;
   // Only after a leading point does Terraform also read a binary exponent.
-  return grammar::converts_to_number(word) &&
-         (word.starts_with('.') || word.find_first_of("pPn") == npos);
+  return converts_to_number(word) && (word.starts_with('.') || word.find_first_of("pPn") == npos);
 }
 
 /// Returns whether older versions may read a scalar as an integer, although newer ones do not.

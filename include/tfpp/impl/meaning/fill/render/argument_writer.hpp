@@ -33,7 +33,7 @@ class ArgumentWriter {
   /// Gives the argument a value that has been printed already.
   void append(Tape& out, const Value& value, const std::vector<TermComment>& comments) {
     note(comments, 0);
-    value_.append(value.node());
+    value_.append(node_of(value));
     finish(out);
   }
 
@@ -111,7 +111,7 @@ class ArgumentWriter {
   void append_constant(const EvaluatedValue& value, const TypeRequirements& requirements) {
     if (!value.is_null() && !value.type().is_primitive())
       return append_compound(compound_of(value), requirements);
-    value_.append(TypedSpelling::untyped(value).node());
+    value_.append(node_of(TypedSpelling::untyped(value)));
   }
 
   void append_compound(const Term& term, const TypeRequirements& requirements) {
@@ -129,8 +129,8 @@ class ArgumentWriter {
   void append_text(const Term& term, const TypeRequirements& requirements) {
     const StringTemplatePrinter text = printer_.print_string_template(term);
     if (const std::optional<Code> lone = text.lone_expression(requirements))
-      return value_.append(expression_of(*lone).node());
-    value_.append(Value(Expr(ExprView{text.unquoted(), Precedence::primary, true})).node());
+      return value_.append(node_of(expression_of(*lone)));
+    value_.append(node_of(Value(Expr(ExprView{text.unquoted(), Precedence::primary, true}))));
   }
 
   void append_expression(const Term& term, const TypeRequirements& requirements) {
@@ -138,7 +138,7 @@ class ArgumentWriter {
     if (term.stored && code.is_as_written && code.is_of(term, term.node()))
       return value_.append(term.stored);
     if (code.text == "null") return TapeBuilder(value_).null();
-    value_.append(expression_of(code).node());
+    value_.append(node_of(expression_of(code)));
   }
 
   TermPrinter& printer_;

@@ -27,10 +27,10 @@ class CallReducer {
     if (name_ == "try") return reduced_try();
     const std::optional<Term> result = with_type_of_call(inlined_call());
     if (result && call_.depends_on_values && (result->has_constant_value() || !inlines_local_))
-      return with_marks(mark_dependent_and_fold(*result), call_.value.marks());
+      return with_marks(mark_dependent_and_fold(*result), marks_of(call_.value));
     Term out = call_;
     if (call_.depends_on_values && !call_.has_constant_value()) out = without_ignored_arguments();
-    if (result && call_.value.marks() == EvaluatedMarks::none) {
+    if (result && marks_of(call_.value) == EvaluatedMarks::none) {
       out.value = result->value;
       set_equivalent(out, *result);
     }
@@ -194,7 +194,7 @@ class CallReducer {
 
   /// Returns whether the function ignores an argument, as `merge` ignores `{}`.
   [[nodiscard]] bool is_ignored(const Term& term) const {
-    if (term.value.marks() != EvaluatedMarks::none) return false;
+    if (marks_of(term.value) != EvaluatedMarks::none) return false;
     if (name_ == "coalesce" || name_ == "compact")
       return term.value.is_null() || string_of(term) == "";
     if (term.value.is_null()) return name_ == "merge" || name_ == "coalescelist";
@@ -203,7 +203,8 @@ class CallReducer {
 
   /// Returns whether `coalesce` or `coalescelist` stops at an argument.
   [[nodiscard]] bool is_present(const Term& term) const {
-    if (!name_.starts_with("coalesce") || term.value.marks() != EvaluatedMarks::none) return false;
+    if (!name_.starts_with("coalesce") || marks_of(term.value) != EvaluatedMarks::none)
+      return false;
     return (term.value.has_content() && !is_ignored(term)) || !term.value.known_prefix().empty();
   }
 

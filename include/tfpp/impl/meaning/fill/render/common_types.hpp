@@ -105,8 +105,8 @@ inline EvaluatedValue common_value(const std::vector<EvaluatedValue>& values) {
   bool are_equal = is_null_bool_or_empty && first.is_known();
   bool have_content = true;
   for (const EvaluatedValue& value : values) {
-    if (value.type() != first.type() || !value.has_known_kind()) return {};
-    if (value.marks() != EvaluatedMarks::none) return {};
+    if (value.type() != first.type() || !Access::has_known_kind(value)) return {};
+    if (marks_of(value) != EvaluatedMarks::none) return {};
     are_equal = are_equal && equal(value, first) == true;
     have_content = have_content && value.has_content();
   }
@@ -122,7 +122,7 @@ inline EvaluatedValue common_value(const std::vector<EvaluatedValue>& values) {
 
 /// Returns what is known of each element of a collection.
 inline EvaluatedValue any_element_of(const EvaluatedValue& all) {
-  if (all.marks() != EvaluatedMarks::none) return {};
+  if (marks_of(all) != EvaluatedMarks::none) return {};
   if (all.size() != 0) return common_value(all.elements());
   if (all.type().is_collection()) return EvaluatedValue::unknown(all.type().element());
   return {};

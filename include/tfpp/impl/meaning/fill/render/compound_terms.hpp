@@ -95,7 +95,7 @@ inline const Term* known_collection_of(const Term& term) {
   const Term& container = term.equivalent ? *term.equivalent : term;
   const EvaluatedValue& value = container.value;
   if (term.failure || !value.has_content() || value.type().is_primitive()) return nullptr;
-  if (value.marks() != EvaluatedMarks::none || !value.has_known_order()) return nullptr;
+  if (marks_of(value) != EvaluatedMarks::none || !value.has_known_order()) return nullptr;
   if (container.has_constant_value()) return &container;
   const bool has_parts = container.is_compound() && value.kind() != EvaluatedKind::set;
   return has_parts && container.can_be_inlined() ? &container : nullptr;

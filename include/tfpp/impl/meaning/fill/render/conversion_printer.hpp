@@ -64,7 +64,7 @@ class ConversionPrinter {
 
   [[nodiscard]] Code in_full(const Code& given) const {
     const Value value = expr(given.as_operand());
-    const ValueReader reader(value.node(), {});
+    const ValueReader reader(node_of(value), {});
     if (wanted_.type().depth() > 2) return code_of(wanted_.with_typed_nulls().of(reader, true));
     return code_of(wanted_.of(reader, true));
   }

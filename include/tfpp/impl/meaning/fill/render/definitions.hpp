@@ -40,7 +40,7 @@ class Definitions {
   /// Adds the local values and the blocks without instances to `scope`.
   Definitions(const Document& model, TemplateInputs& inputs, RenderScope& scope)
       : inputs_(inputs), scope_(scope) {
-    for (const BlockView& block : model.blocks()) collect(block.node(), block.node());
+    for (const BlockView& block : model.blocks()) collect(node_of(block), node_of(block));
     states_.resize(all_.size());
     for (std::size_t i = 0; i < all_.size(); ++i) reduce_from(i);
   }
@@ -126,7 +126,7 @@ class Definitions {
     // The type of a tuple or an object would still decide its length and its keys.
     const bool has_open_size = type.is_primitive() || type.is_collection();
     const EvaluatedValue value = EvaluatedValue::unknown(has_open_size ? type : EvaluatedType());
-    Term reference{TermForm::reference, value.with_marks(definition.value.marks())};
+    Term reference{TermForm::reference, with_marks(value, marks_of(definition.value))};
     // Terraform's validation knows the value, so a use in a block without instances may need a
     // guard.
     reference.depends_on_values = definition.depends_on_values;
@@ -151,7 +151,7 @@ class Definitions {
     EvaluatedValue nothing = EvaluatedValue::object({});
     if (definition.role() == grammar::Role::count) {
       RenderErrors::reject(check_count(term.value, /*may_be_ephemeral=*/true));
-      size = value_as(term, EvaluatedType::number()).unmarked();
+      size = unmarked(value_as(term, EvaluatedType::number()));
       if (size.is_known() && term.depends_on_values)
         term = mark_dependent_and_fold(constant_term(size));
       nothing = EvaluatedValue::tuple({});

@@ -129,7 +129,8 @@ class ExpressionReducer final : public Reduction {
     content.function = name;
     Term term = evaluated(node, term_of(TermForm::call, std::move(content)));
     if (name == "sensitive")
-      term.value = EvaluatedValue::unknown(term.value.type()).with_marks(EvaluatedMarks::sensitive);
+      term.value =
+          with_marks(EvaluatedValue::unknown(term.value.type()), EvaluatedMarks::sensitive);
     if (name == "element" && !term.failure && !node.expands() && !node.empty() &&
         is_empty_collection(term.part(0).value))
       set_failure(term, {rules::function_error, "element needs a list that is not empty."},

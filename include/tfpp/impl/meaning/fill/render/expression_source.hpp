@@ -41,7 +41,7 @@ class ExpressionSource {
   /// Returns the text of an operand of `parent`, with the `( )` and `"${ }"` around it.
   [[nodiscard]] TextSpan outer(const SyntaxNode& operand, const SyntaxNode& parent) const {
     TextSpan span = inner(operand);
-    if (!operand.has(enclosed)) return span;
+    if (!Access::has(operand, enclosed)) return span;
     std::size_t first = token_at(span.begin);
     std::size_t end = token_at(span.end);
     for (std::size_t count = 0; (count = enclosing_tokens(first, end)) != 0;) {

@@ -80,7 +80,7 @@ class KnownInstances {
     if (level == dynamic_blocks_.size()) {
       if (++attempts_ > most_attempts) return false;
       const Term own = reduced(argument);
-      return own.has_constant_value() && own.value.marks() == EvaluatedMarks::none &&
+      return own.has_constant_value() && marks_of(own.value) == EvaluatedMarks::none &&
              test(own.value);
     }
     const Term collection = reduced(dynamic_blocks_[level]);

@@ -102,7 +102,7 @@ class LoopReducer {
   /// Tests a condition or a key, and notes if it makes the loop fail.
   bool is_known_as(const Term& term, const EvaluatedType& type) {
     const EvaluatedValue value = value_as(term, type);
-    if (value.has_content()) return value.marks() == EvaluatedMarks::none;
+    if (value.has_content()) return marks_of(value) == EvaluatedMarks::none;
     failure_ = term.failure;
     if (!failure_ && term.value.is_wholly_known())
       fail({rules::value_type, joined({"A loop's key or condition is not a ", type.name(), "."})});
@@ -155,7 +155,7 @@ class LoopReducer {
     if (collection_.value.is_null() || collection_.value.type().is_primitive())
       return reduction_.evaluated(node_, loop);
     loop.failure = collection_.failure ? collection_.failure : failure_;
-    loop.value = loop.value.with_marks(collection_.value.marks());
+    loop.value = with_marks(loop.value, marks_of(collection_.value));
     const bool takes_nothing = node_.has_condition() && truth_of(loop.parts().back().term) == false;
     if (loop.failure || !takes_nothing || may_fail_noticeably()) return loop;
     return mark_dependent_and_fold(has_keys() ? object_term({}) : list_term({}));

@@ -15,7 +15,7 @@
 namespace tfpp::detail {
 
 /// The state of reducing one expression, which the reducers of steps and loops share.
-class Reduction : private EvaluationScope {
+class Reduction : private EvaluationHooks {
  public:
   Reduction(RenderScope& scope, std::shared_ptr<const ExpressionSource> source,
             EvaluationBudget& budget)
@@ -57,7 +57,7 @@ class Reduction : private EvaluationScope {
     const TreeEvaluator::Outcome outcome = evaluator.attempt_with(node, outcome_of);
     term.value = outcome.value;
     if (!outcome.failed() && has_guessed_type(node, term))
-      term.value = EvaluatedValue().with_marks(term.value.marks());
+      term.value = with_marks(EvaluatedValue(), marks_of(term.value));
     if (outcome.failed()) set_failure(term, outcome.problems.front().finding(), source_->stored());
     return at(node, std::move(term));
   }
@@ -74,7 +74,7 @@ class Reduction : private EvaluationScope {
     for (std::size_t i = 0; i < evaluated; ++i) {
       if (whole.part(i).cannot_fail || whole.part(i).has_constant_value() || whole.part(i).failure)
         continue;
-      whole.value = EvaluatedValue().with_marks(whole.value.marks());
+      whole.value = with_marks(EvaluatedValue(), marks_of(whole.value));
       return whole;
     }
     return simpler;

@@ -21,8 +21,8 @@ class RemainingBlocks {
   using Rendered = FunctionRef<Items(BlockRef)>;
 
   RemainingBlocks(const Document& model, Rendered rendered) : model_(model) {
-    model.tree().for_each(
-        [&](std::size_t comment) { items_.push_back({model.tape().cursor<ItemRef>(comment)}); },
+    tree_of(model).for_each(
+        [&](std::size_t comment) { items_.push_back({tape_of(model).cursor<ItemRef>(comment)}); },
         [&](std::uint32_t entry) {
           const BlockRef block = block_of(model, entry);
           items_.push_back({block, rendered(block), entry, text_of_block(model, entry)});
@@ -41,13 +41,13 @@ class RemainingBlocks {
       file = item.file;
       if (item.rendered.empty()) continue;
       append_noted(blocks.tape, item.rendered.front().as_block());
-      blocks.entries.push_back(model_.tree().entry(item.entry));
+      blocks.entries.push_back(tree_of(model_).entry(item.entry));
     }
     Document result = model_;
     Checkpoint::install(result, blocks);
     const CommentRef heading = first_heading(model_);
     if (heading && are_dropped_from(0, /*to_end_of_file=*/false))
-      DocumentAccess::header(result).replace_items(model_.header().items().before(heading));
+      DocumentAccess::header(result).replace_items(header_of(model_).items().before(heading));
     return result;
   }
 
@@ -62,7 +62,7 @@ class RemainingBlocks {
 
   /// Returns the start of the text that a block was loaded from, or null.
   static const char* text_of_block(const Document& model, std::uint32_t entry) {
-    const PlainArray<BlockOrigin> origins = BlockOrigins::of(model, model.tree().entry(entry));
+    const PlainArray<BlockOrigin> origins = BlockOrigins::of(model, tree_of(model).entry(entry));
     return origins.empty() ? nullptr : origins[origins.size() - 1].text.data();
   }
 

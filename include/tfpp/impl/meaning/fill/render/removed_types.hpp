@@ -58,7 +58,7 @@ inline Term unified_with(const Term& kept, const EvaluatedType& removed) {
   out.value = kept.value;
   out.cannot_fail = kept.cannot_fail;
   if (kept.value.kind() == EvaluatedKind::set && removed.is(EvaluatedKind::list)) {
-    out.value = EvaluatedValue().with_marks(kept.value.marks());
+    out.value = with_marks(EvaluatedValue(), marks_of(kept.value));
   } else if (kept.equivalent && kept.equivalent->is_compound()) {
     set_equivalent(out, unified_with(*kept.equivalent, removed));
   }

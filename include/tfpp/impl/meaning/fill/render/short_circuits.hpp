@@ -50,7 +50,7 @@ inline Term reduced_conditional(const Term& whole) {
   if (whole.failure) return whole;
   const std::optional<Term> branch = with_common_type(chosen, other, whole);
   if (!branch) return whole;
-  return with_marks(mark_dependent_and_fold(*branch), whole.value.marks());
+  return with_marks(mark_dependent_and_fold(*branch), marks_of(whole.value));
 }
 
 /// `true && a` and `false || a` become `a`. The evaluator decides the other cases.
@@ -68,7 +68,7 @@ inline Term reduced_operator(const Term& whole) {
                                            !is_never_null(rest);
     if (is_null_for_some_elements) break;
     return with_marks(mark_dependent_and_fold(converted_term(rest, EvaluatedType::boolean())),
-                      whole.value.marks());
+                      marks_of(whole.value));
   }
   return whole;
 }

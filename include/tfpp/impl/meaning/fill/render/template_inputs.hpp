@@ -87,7 +87,7 @@ class TemplateInputs {
     if (const ValueReader type = variable.get("type"))
       value = EvaluatedValue::unknown(TypeConstraint(type.as_type()).type().without_optional());
     if (!variable.get("nullable").value_or(true)) value = value.never_null();
-    return value.with_marks(marks_of(variable));
+    return with_marks(value, marks_of(variable));
   }
 
   static bool is_expression(const ValueReader& value, std::string_view text) {
@@ -141,7 +141,7 @@ class TemplateInputs {
     const bool has_passed = variables_.passes(variable, validation);
     // The renderer drops one that has passed, so that the linked libraries change no byte.
     if (const std::optional<std::string> kept_variable = only_kept_variable_in(validation)) {
-      moved_validations_[*kept_variable].push_back(validation.node());
+      moved_validations_[*kept_variable].push_back(node_of(validation));
     } else if (!has_passed) {
       variables_.reject_undecided(variable, validation);
     }
@@ -153,7 +153,7 @@ class TemplateInputs {
       const BlockView& validation) const {
     std::optional<std::string> open;
     for (const auto& [name, value] : validation.arguments()) {
-      if (!may_refer_to_anything(value.node())) continue;
+      if (!may_refer_to_anything(node_of(value))) continue;
       for (const Reference& used : references(value.as_expr())) {
         if (used.address.kind != AddressKind::variable) return std::nullopt;
         if (const FilledVariable* const filled = variables_.find(used.address)) {
@@ -190,7 +190,7 @@ class TemplateInputs {
   bool is_declared(const std::string& address) {
     if (declared_.empty()) {
       for (const BlockView& block : model_.blocks())
-        for (const std::string& own : declared_by(block.node())) declared_.insert(own);
+        for (const std::string& own : declared_by(node_of(block))) declared_.insert(own);
     }
     return declared_.contains(address);
   }

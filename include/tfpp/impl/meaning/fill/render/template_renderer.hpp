@@ -33,11 +33,11 @@ class TemplateRenderer {
         context_{model, inputs.variables(), scope_, printer_, dynamic_blocks_} {}
 
   Document render() {
-    for (const BlockView& block : model_.blocks()) render_block(block.node());
+    for (const BlockView& block : model_.blocks()) render_block(node_of(block));
     const std::vector<const Definition*>& locals = definitions_.locals();
     for (std::size_t i = locals.size(); i != 0; --i) render_local(*locals[i - 1]);
     for (const BlockView& block : model_.blocks())
-      if (block.row() == grammar::locals_block) gather_locals(block.node());
+      if (block.row() == grammar::locals_block) gather_locals(node_of(block));
     const auto rendered = [this](BlockRef block) { return rendered_[block.id()].items(); };
     Document result = RemainingBlocks(model_, rendered).document();
     for (const LookupTables::Table& table : printer_.tables().all())
@@ -69,9 +69,9 @@ class TemplateRenderer {
   void note_used_locals(BlockRef block) {
     if (!block.may_hold_text("local")) return;
     walk_expressions(block, [&](const ValuePosition& at) {
-      if (!at.value.node().may_hold_text("local")) return;
+      if (!node_of(at.value).may_hold_text("local")) return;
       for (const Reference& used :
-           references_in(at.value.node().text(), role_at(at), at.local_names))
+           references_in(node_of(at.value).text(), role_at(at), at.local_names))
         if (used.address.kind == AddressKind::local) used_by_model_.insert(used.address.name);
     });
   }

@@ -184,9 +184,9 @@ inline void set_equivalent(Term& term, const Term& target) {
 /// Keeps a term sensitive although the secret that made it so has been dropped.
 inline Term with_marks(const Term& term, EvaluatedMarks marks) {
   constexpr EvaluatedMarks sensitive = EvaluatedMarks::sensitive;
-  if (!has_mark(marks, sensitive) || has_mark(term.value.marks(), sensitive)) return term;
+  if (!has_mark(marks, sensitive) || has_mark(marks_of(term.value), sensitive)) return term;
   Term out = term_of(TermForm::call, {.parts = {{term}}, .function = "sensitive"});
-  out.value = term.value.with_marks(sensitive);
+  out.value = with_marks(term.value, sensitive);
   out.failure = term.failure;
   out.cannot_fail = term.cannot_fail;
   return out;
@@ -194,7 +194,7 @@ inline Term with_marks(const Term& term, EvaluatedMarks marks) {
 
 /// Secrets are always unknown while rendering, so a known value reveals none, even if it is marked.
 inline Term constant_term(const EvaluatedValue& value) {
-  return with_marks({.value = value.unmarked(), .cannot_fail = true}, value.marks());
+  return with_marks({.value = unmarked(value), .cannot_fail = true}, marks_of(value));
 }
 
 /// Replaces a term by a constant if it depends on the template's values and its value is known.
@@ -240,7 +240,7 @@ inline std::optional<bool> truth_of(const Term& term) {
 /// Returns the string that a term stands for in a template or as a key, unless it is marked.
 inline std::optional<std::string> string_of(const Term& term) {
   const EvaluatedValue string = value_as(term, EvaluatedType::string());
-  if (!string.has_content() || string.marks() != EvaluatedMarks::none) return std::nullopt;
+  if (!string.has_content() || marks_of(string) != EvaluatedMarks::none) return std::nullopt;
   return string.as_string();
 }
 

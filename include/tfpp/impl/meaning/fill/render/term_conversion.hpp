@@ -29,7 +29,7 @@ class TermConversion {
   [[nodiscard]] const EvaluatedType& type() const noexcept { return wanted_.type(); }
 
   [[nodiscard]] Term converted(const Term& term) const {
-    if (term.value.is_null()) return with_marks(of_null(), term.value.marks());
+    if (term.value.is_null()) return with_marks(of_null(), marks_of(term.value));
     const bool may_take_default = wanted_.fallback() != nullptr && !is_never_null(term);
     const bool fits =
         type().is_dynamic() || (term.value.type() == type() && wanted_.defaults() == nullptr);
@@ -54,7 +54,8 @@ class TermConversion {
 
   [[nodiscard]] Term left_to_terraform(const Term& term) const {
     Term out = term_of(TermForm::conversion, {.parts = {{term}}, .conversion = wanted_});
-    out.value = EvaluatedValue::unknown(type().without_optional()).with_marks(term.value.marks());
+    out.value =
+        with_marks(EvaluatedValue::unknown(type().without_optional()), marks_of(term.value));
     const bool has_default = wanted_.fallback() != nullptr && !wanted_.fallback()->is_null();
     if (has_default || is_never_null(term)) out.value = out.value.never_null();
     out.failure = term.failure;

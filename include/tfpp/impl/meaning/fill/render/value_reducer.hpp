@@ -18,8 +18,8 @@ class ValueReducer {
   /// @param comments those of `value`
   ValueReducer(RenderScope& scope, const ValueReader& value, ValueComments comments = {})
       : scope_(scope),
-        root_(value.node()),
-        place_(value.place()),
+        root_(node_of(value)),
+        place_(place_of(value)),
         comments_(std::move(comments)),
         budget_(scope.steps()) {}
 
@@ -74,7 +74,7 @@ class ValueReducer {
       if (!value.is_verbatim() && !is_key) text.stored = value;
       return text;
     }
-    EvaluationScope nothing;
+    EvaluationHooks nothing;
     Term other = constant_term(evaluate_value({value, {}}, nothing).value);
     other.stored = value;
     return other;
