@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/built_ins.hpp>
 #include <tfpp/api/view/block_view.hpp>
 #include <tfpp/api/view/references.hpp>
-#include <tfpp/api/view/walk.hpp>
 #include <tfpp/document.hpp>
+#include <tfpp/impl/document/view/walk.hpp>
+#include <tfpp/impl/language/grammar/built_ins.hpp>
 
 #include <string>
 #include <string_view>

@@ -3,7 +3,6 @@
 
 #include <tfpp/api/expr/call.hpp>
 #include <tfpp/api/expr/reference.hpp>
-#include <tfpp/api/grammar/type_keywords.hpp>
 #include <tfpp/api/model/commented.hpp>
 #include <tfpp/file_kind.hpp>
 #include <tfpp/fwd.hpp>
@@ -11,6 +10,7 @@
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/included.hpp>
 #include <tfpp/impl/document/model/body_store.hpp>
+#include <tfpp/impl/language/grammar/type_keywords.hpp>
 
 #include <concepts>
 #include <initializer_list>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/api/built_in/all.hpp>
-#include <tfpp/api/grammar/backend_settings.hpp>
+#include <tfpp/impl/language/grammar/backend_settings.hpp>
 
 #include <source_location>
 #include <string_view>

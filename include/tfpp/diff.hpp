@@ -8,9 +8,9 @@
 
 #include <tfpp/api/compare/change.hpp>
 #include <tfpp/api/expr/compare.hpp>
-#include <tfpp/api/grammar/built_ins.hpp>
 #include <tfpp/api/syntax/address.hpp>
 #include <tfpp/compare.hpp>
+#include <tfpp/impl/language/grammar/built_ins.hpp>
 #include <tfpp/type.hpp>
 
 #include <concepts>

@@ -3,8 +3,8 @@
 
 #include <tfpp/api/evaluate/budget.hpp>
 #include <tfpp/api/evaluate/scope.hpp>
-#include <tfpp/api/grammar/type_keywords.hpp>
 #include <tfpp/api/syntax/tree.hpp>
+#include <tfpp/impl/language/grammar/type_keywords.hpp>
 
 #include <string_view>
 

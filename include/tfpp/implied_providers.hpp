@@ -3,8 +3,8 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/api/expr/visit.hpp>
-#include <tfpp/api/grammar/built_ins.hpp>
 #include <tfpp/document.hpp>
+#include <tfpp/impl/language/grammar/built_ins.hpp>
 
 /// Derives `required_providers` entries from a document. Not part of <tfpp/tfpp.hpp>.
 namespace tfpp {

@@ -10,11 +10,11 @@
 #pragma once
 
 #include <tfpp/api/base/path_text.hpp>
-#include <tfpp/api/grammar/built_ins.hpp>
-#include <tfpp/api/schema/built_in.hpp>
 #include <tfpp/api/schema/schemas.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/document.hpp>
+#include <tfpp/impl/files/schema/built_in.hpp>
+#include <tfpp/impl/language/grammar/built_ins.hpp>
 
 #include <string>
 #include <string_view>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/built_ins.hpp>
 #include <tfpp/body.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/impl/base/alive.hpp>
 #include <tfpp/impl/base/text_stream.hpp>
+#include <tfpp/impl/language/grammar/built_ins.hpp>
 
 #include <concepts>
 #include <cstddef>

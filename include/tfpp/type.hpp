@@ -7,8 +7,8 @@
 #include <tfpp/api/expr/native.hpp>
 #include <tfpp/api/expr/operators.hpp>
 #include <tfpp/api/expr/value_view.hpp>
-#include <tfpp/api/grammar/type_keywords.hpp>
 #include <tfpp/impl/base/kept_text.hpp>
+#include <tfpp/impl/language/grammar/type_keywords.hpp>
 
 #include <concepts>
 #include <cstddef>

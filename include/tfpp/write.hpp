@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/built_ins.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/impl/base/text_stream.hpp>
+#include <tfpp/impl/language/grammar/built_ins.hpp>
 
 #include <concepts>
 #include <cstddef>

@@ -2,9 +2,9 @@
 #include "providers.hpp"
 
 #include "inputs.hpp"
-#include <tfpp/api/grammar/built_ins.hpp>
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
+#include <tfpp/impl/language/grammar/built_ins.hpp>
 
 #include <algorithm>
 #include <cstddef>

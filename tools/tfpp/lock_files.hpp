@@ -4,8 +4,8 @@
 
 #include "commands.hpp"
 #include "generate/inputs.hpp"
-#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/text/ascii_case.hpp>
+#include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/language/syntax/version_matching.hpp>
 
 #include <filesystem>

@@ -4,8 +4,8 @@
 #include "../outcome.hpp"
 #include "git.hpp"
 #include "secret_files.hpp"
-#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/system.hpp>
+#include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/project/copied_files.hpp>
 #include <tfpp/impl/project/paths.hpp>
 

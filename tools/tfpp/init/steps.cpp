@@ -4,11 +4,11 @@
 #include "../commands.hpp"
 #include "git.hpp"
 #include "secret_files.hpp"
-#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/shell_word.hpp>
 #include <tfpp/impl/base/text/lines.hpp>
 #include <tfpp/impl/check/held_files.hpp>
+#include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/project/folder_content.hpp>
 
 #include <algorithm>

@@ -7,10 +7,10 @@
 #include "../outcome.hpp"
 #include "../terminal.hpp"
 #include "git.hpp"
-#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/shell_word.hpp>
 #include <tfpp/impl/base/text/lines.hpp>
 #include <tfpp/impl/check/held_files.hpp>
+#include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/project/folder_reader.hpp>
 #include <tfpp/impl/project/paths.hpp>

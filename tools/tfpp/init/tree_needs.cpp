@@ -4,10 +4,10 @@
 #include "../needed_files.hpp"
 #include "../outcome.hpp"
 #include "../terminal.hpp"
-#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/shell_word.hpp>
 #include <tfpp/impl/check/held_files.hpp>
+#include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/project/paths.hpp>
 
 #include <filesystem>

@@ -3,7 +3,7 @@
 
 // Options for `check`, including custom rules.
 
-#include <tfpp/api/view/walk.hpp>
+#include <tfpp/impl/document/view/walk.hpp>
 #include <tfpp/rules.hpp>
 #include <tfpp/schema.hpp>
 

@@ -2,9 +2,9 @@
 #pragma once
 
 #include <tfpp/api/edit/override_problem.hpp>
-#include <tfpp/api/grammar/override_rules.hpp>
 #include <tfpp/api/view/block_view.hpp>
 #include <tfpp/blocks/block.hpp>
+#include <tfpp/impl/language/grammar/override_rules.hpp>
 
 #include <vector>
 

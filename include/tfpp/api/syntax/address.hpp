@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/address_words.hpp>
+#include <tfpp/impl/language/grammar/address_words.hpp>
 
 #include <string>
 #include <string_view>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/view/walk.hpp>
+#include <tfpp/impl/document/view/walk.hpp>
 
 #include <source_location>
 #include <string>

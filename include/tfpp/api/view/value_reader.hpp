@@ -2,11 +2,11 @@
 #pragma once
 
 #include <tfpp/api/expr/compare.hpp>
-#include <tfpp/api/grammar/type_keywords.hpp>
 #include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/text_stream.hpp>
 #include <tfpp/impl/document/expr/value_from.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
+#include <tfpp/impl/language/grammar/type_keywords.hpp>
 #include <tfpp/type.hpp>
 #include <tfpp/value.hpp>
 #include <tfpp/write_options.hpp>

@@ -3,12 +3,12 @@
 
 // What `ProjectFolder::copy` takes from a directory tree.
 
-#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/file_kind.hpp>
 #include <tfpp/grammar.hpp>
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/base/replacement_file.hpp>
+#include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/project/refactor/folder_entries.hpp>
 
 #include <algorithm>

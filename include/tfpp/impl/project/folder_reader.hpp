@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/glob.hpp>
+#include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/project/folder_access.hpp>
 #include <tfpp/impl/project/paths.hpp>
 #include <tfpp/impl/project/real_path.hpp>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/api/project/folders.hpp>
 #include <tfpp/impl/base/empty.hpp>
 #include <tfpp/impl/base/filesystem_path.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/block_notes.hpp>
+#include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/project/copied_files.hpp>
 #include <tfpp/impl/project/folder_content.hpp>
 #include <tfpp/impl/project/folder_edit.hpp>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/check.hpp>
 #include <tfpp/impl/check/directory_check.hpp>
 #include <tfpp/impl/check/held_files.hpp>
 #include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/check/rule_selection.hpp>
+#include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 #include <tfpp/impl/meaning/evaluate/certain_references.hpp>
 #include <tfpp/impl/project/coverage.hpp>

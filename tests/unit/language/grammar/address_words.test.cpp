@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/api/grammar/address_words.hpp>
+#include <tfpp/impl/language/grammar/address_words.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/api/grammar/built_ins.hpp>
+#include <tfpp/impl/language/grammar/built_ins.hpp>
 
 #include <boost/test/unit_test.hpp>
 

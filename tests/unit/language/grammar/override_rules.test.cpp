@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/api/grammar/override_rules.hpp>
+#include <tfpp/impl/language/grammar/override_rules.hpp>
 
 #include <boost/test/unit_test.hpp>
 

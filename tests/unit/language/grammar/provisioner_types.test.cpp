@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/api/grammar/provisioner_types.hpp>
+#include <tfpp/impl/language/grammar/provisioner_types.hpp>
 
 #include <boost/test/unit_test.hpp>
 

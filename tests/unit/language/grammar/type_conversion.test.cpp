@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/api/grammar/type_conversion.hpp>
+#include <tfpp/impl/language/grammar/type_conversion.hpp>
 
 #include <boost/test/unit_test.hpp>
 

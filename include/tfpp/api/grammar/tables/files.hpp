@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/tables/changes.hpp>
-#include <tfpp/api/grammar/tables/parts.hpp>
-#include <tfpp/api/grammar/tables/resources.hpp>
-#include <tfpp/api/grammar/tables/settings.hpp>
-#include <tfpp/api/grammar/tables/tests.hpp>
-#include <tfpp/api/grammar/tables/values.hpp>
 #include <tfpp/api/grammar/types.hpp>
 #include <tfpp/impl/base/compiler.hpp>
+#include <tfpp/impl/language/grammar/tables/changes.hpp>
+#include <tfpp/impl/language/grammar/tables/parts.hpp>
+#include <tfpp/impl/language/grammar/tables/resources.hpp>
+#include <tfpp/impl/language/grammar/tables/settings.hpp>
+#include <tfpp/impl/language/grammar/tables/tests.hpp>
+#include <tfpp/impl/language/grammar/tables/values.hpp>
 
 #include <cstddef>
 

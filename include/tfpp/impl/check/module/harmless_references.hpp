@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/address_words.hpp>
 #include <tfpp/impl/check/module/views.hpp>
 #include <tfpp/impl/files/load/template_scan.hpp>
+#include <tfpp/impl/language/grammar/address_words.hpp>
 #include <tfpp/impl/language/syntax/address/step_scanner.hpp>
 
 #include <string_view>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/override_rules.hpp>
 #include <tfpp/impl/check/module/module.hpp>
+#include <tfpp/impl/language/grammar/override_rules.hpp>
 
 #include <string>
 #include <string_view>

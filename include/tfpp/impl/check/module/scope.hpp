@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/address_words.hpp>
 #include <tfpp/api/grammar/feature_versions.hpp>
 #include <tfpp/api/grammar/function_versions.hpp>
 #include <tfpp/impl/base/inline.hpp>
@@ -10,6 +9,7 @@
 #include <tfpp/impl/check/module/overrides.hpp>
 #include <tfpp/impl/check/module/schema_types.hpp>
 #include <tfpp/impl/check/module/used_providers.hpp>
+#include <tfpp/impl/language/grammar/address_words.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
 

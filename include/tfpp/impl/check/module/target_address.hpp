@@ -2,8 +2,8 @@
 #pragma once
 
 #include <tfpp/api/diagnostic/finding.hpp>
-#include <tfpp/api/grammar/address_words.hpp>
 #include <tfpp/impl/check/module/module.hpp>
+#include <tfpp/impl/language/grammar/address_words.hpp>
 #include <tfpp/impl/language/syntax/address/object_steps.hpp>
 
 #include <cstddef>

@@ -4,10 +4,10 @@
 // Finds the expressions and references in an argument's value.
 
 #include <tfpp/api/expr/references.hpp>
-#include <tfpp/api/grammar/type_keywords.hpp>
 #include <tfpp/impl/check/module/views.hpp>
 #include <tfpp/impl/document/expr/reference_walk.hpp>
 #include <tfpp/impl/language/grammar/function_table.hpp>
+#include <tfpp/impl/language/grammar/type_keywords.hpp>
 
 #include <optional>
 #include <string_view>

@@ -2,11 +2,11 @@
 #pragma once
 
 #include <tfpp/api/expr/references.hpp>
-#include <tfpp/api/grammar/address_words.hpp>
 #include <tfpp/api/grammar/feature_versions.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
 #include <tfpp/impl/document/expr/reference_walk.hpp>
+#include <tfpp/impl/language/grammar/address_words.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 
 #include <cstddef>

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/address_words.hpp>
 #include <tfpp/api/grammar/feature_versions.hpp>
 #include <tfpp/api/grammar/version_text.hpp>
 #include <tfpp/impl/check/module/child_modules.hpp>
@@ -14,6 +13,7 @@
 #include <tfpp/impl/check/rules/passed_providers.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
 #include <tfpp/impl/files/load/summaries.hpp>
+#include <tfpp/impl/language/grammar/address_words.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 #include <tfpp/impl/meaning/evaluate/certain_references.hpp>
 

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/api/expr/references.hpp>
-#include <tfpp/api/grammar/built_ins.hpp>
 #include <tfpp/impl/check/module/dependency_graph.hpp>
 #include <tfpp/impl/check/module/overrides.hpp>
 #include <tfpp/impl/check/module/provider_inheritance.hpp>
@@ -10,6 +9,7 @@
 #include <tfpp/impl/check/rules/rule_check.hpp>
 #include <tfpp/impl/document/expr/reference_walk.hpp>
 #include <tfpp/impl/files/schema/provider_source.hpp>
+#include <tfpp/impl/language/grammar/built_ins.hpp>
 #include <tfpp/impl/language/grammar/self_references.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 #include <tfpp/impl/meaning/evaluate/certain_references.hpp>

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/provisioner_types.hpp>
 #include <tfpp/impl/check/instances/instances.hpp>
 #include <tfpp/impl/check/module/allowance.hpp>
 #include <tfpp/impl/check/module/declared_values.hpp>
@@ -12,6 +11,7 @@
 #include <tfpp/impl/check/rules/missing_library.hpp>
 #include <tfpp/impl/check/rules/provider_bodies.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
+#include <tfpp/impl/language/grammar/provisioner_types.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/impl/language/syntax/type_checker.hpp>
 #include <tfpp/impl/meaning/evaluate/argument_rules.hpp>

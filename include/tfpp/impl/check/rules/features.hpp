@@ -2,13 +2,13 @@
 #pragma once
 
 #include <tfpp/api/expr/references.hpp>
-#include <tfpp/api/grammar/address_words.hpp>
-#include <tfpp/api/grammar/built_ins.hpp>
 #include <tfpp/api/grammar/feature_versions.hpp>
 #include <tfpp/api/grammar/function_versions.hpp>
 #include <tfpp/api/grammar/version_text.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
 #include <tfpp/impl/document/expr/reference_walk.hpp>
+#include <tfpp/impl/language/grammar/address_words.hpp>
+#include <tfpp/impl/language/grammar/built_ins.hpp>
 #include <tfpp/impl/language/syntax/type_default.hpp>
 
 #include <string_view>

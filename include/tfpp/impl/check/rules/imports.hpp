@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/address_words.hpp>
 #include <tfpp/api/grammar/feature_versions.hpp>
 #include <tfpp/impl/check/instances/instance_tree.hpp>
 #include <tfpp/impl/check/module/scope.hpp>
 #include <tfpp/impl/check/module/value_problem.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
+#include <tfpp/impl/language/grammar/address_words.hpp>
 #include <tfpp/impl/language/syntax/address/object_steps.hpp>
 #include <tfpp/impl/meaning/evaluate/argument_rules.hpp>
 #include <tfpp/impl/meaning/evaluate/certain_references.hpp>

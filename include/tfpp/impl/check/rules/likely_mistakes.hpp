@@ -2,12 +2,12 @@
 #pragma once
 
 #include <tfpp/api/expr/references.hpp>
-#include <tfpp/api/grammar/address_words.hpp>
-#include <tfpp/api/grammar/built_ins.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/base/text/misspelling.hpp>
 #include <tfpp/impl/check/rules/reference_text.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
+#include <tfpp/impl/language/grammar/address_words.hpp>
+#include <tfpp/impl/language/grammar/built_ins.hpp>
 #include <tfpp/impl/language/grammar/registry.hpp>
 #include <tfpp/impl/language/syntax/address/object_steps.hpp>
 #include <tfpp/impl/language/syntax/address/step_scanner.hpp>

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/address_words.hpp>
 #include <tfpp/impl/check/instances/triggers.hpp>
 #include <tfpp/impl/check/rules/evaluation.hpp>
 #include <tfpp/impl/check/rules/imports.hpp>
@@ -9,6 +8,7 @@
 #include <tfpp/impl/check/rules/rule_check.hpp>
 #include <tfpp/impl/check/rules/typed_values.hpp>
 #include <tfpp/impl/files/places/document_places.hpp>
+#include <tfpp/impl/language/grammar/address_words.hpp>
 
 #include <cstddef>
 #include <optional>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/built_ins.hpp>
 #include <tfpp/api/grammar/feature_versions.hpp>
 #include <tfpp/impl/check/module/used_providers.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
 #include <tfpp/impl/files/schema/provider_source.hpp>
+#include <tfpp/impl/language/grammar/built_ins.hpp>
 #include <tfpp/impl/language/syntax/version_matching.hpp>
 
 #include <cstddef>

@@ -2,11 +2,11 @@
 #pragma once
 
 #include <tfpp/api/expr/references.hpp>
-#include <tfpp/api/grammar/address_words.hpp>
-#include <tfpp/api/grammar/built_ins.hpp>
 #include <tfpp/impl/base/text/json_string.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
 #include <tfpp/impl/document/expr/reference_walk.hpp>
+#include <tfpp/impl/language/grammar/address_words.hpp>
+#include <tfpp/impl/language/grammar/built_ins.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/impl/language/syntax/address/step_scanner.hpp>
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/api/grammar/feature_versions.hpp>
 #include <tfpp/api/grammar/version_text.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
+#include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/language/syntax/version_matching.hpp>
 #include <tfpp/impl/meaning/compare/canonical_version.hpp>
 

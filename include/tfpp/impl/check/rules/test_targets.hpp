@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/address_words.hpp>
 #include <tfpp/api/grammar/feature_versions.hpp>
 #include <tfpp/api/grammar/version_text.hpp>
 #include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/impl/check/module/report.hpp>
+#include <tfpp/impl/language/grammar/address_words.hpp>
 #include <tfpp/impl/language/syntax/address/object_steps.hpp>
 #include <tfpp/impl/language/syntax/address/traversal.hpp>
 

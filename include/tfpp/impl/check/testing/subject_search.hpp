@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/api/testing/selector.hpp>
 #include <tfpp/api/testing/subject.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
@@ -12,6 +11,7 @@
 #include <tfpp/impl/check/testing/narrowing.hpp>
 #include <tfpp/impl/check/testing/subject_secrets.hpp>
 #include <tfpp/impl/document/tape/loaded_file.hpp>
+#include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/meaning/edit/rewriter.hpp>
 
 #include <algorithm>

@@ -6,7 +6,7 @@
 
 #include <tfpp/api/expr/known_type.hpp>
 #include <tfpp/api/expr/value_view.hpp>
-#include <tfpp/api/grammar/type_conversion.hpp>
+#include <tfpp/impl/language/grammar/type_conversion.hpp>
 
 #include <concepts>
 #include <cstddef>

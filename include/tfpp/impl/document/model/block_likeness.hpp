@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/built_ins.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/impl/document/model/comment_slots.hpp>
 #include <tfpp/impl/document/model/unlisted_blocks.hpp>
+#include <tfpp/impl/language/grammar/built_ins.hpp>
 #include <tfpp/impl/language/grammar/provider_habits.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
 

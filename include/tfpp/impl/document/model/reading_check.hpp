@@ -4,10 +4,10 @@
 // Decides whether a value fits the reading of its position, for both the builder and the loader.
 
 #include <tfpp/api/expr/native.hpp>
-#include <tfpp/api/grammar/type_keywords.hpp>
 #include <tfpp/grammar.hpp>
 #include <tfpp/impl/base/text/trim.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
+#include <tfpp/impl/language/grammar/type_keywords.hpp>
 #include <tfpp/impl/language/syntax/address/step_scanner.hpp>
 #include <tfpp/impl/language/syntax/address/traversal.hpp>
 #include <tfpp/impl/language/syntax/version_constraint.hpp>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/view/walk.hpp>
 #include <tfpp/impl/document/model/generated_content.hpp>
 #include <tfpp/impl/document/model/path_step.hpp>
 #include <tfpp/impl/document/view/value_path.hpp>
+#include <tfpp/impl/document/view/walk.hpp>
 
 #include <cstddef>
 #include <optional>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/view/walk.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/tape/tape_encoder.hpp>
+#include <tfpp/impl/document/view/walk.hpp>
 
 #include <optional>
 #include <string_view>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/impl/document/model/body_object.hpp>
 #include <tfpp/impl/document/model/comment_functions.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
+#include <tfpp/impl/language/grammar/backend_settings.hpp>
 
 #include <cstddef>
 

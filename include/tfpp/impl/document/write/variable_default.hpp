@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/type_conversion.hpp>
 #include <tfpp/impl/document/tape/tape.hpp>
+#include <tfpp/impl/language/grammar/type_conversion.hpp>
 
 #include <cstddef>
 #include <string_view>

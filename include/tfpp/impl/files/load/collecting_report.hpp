@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/api/grammar/feature_versions.hpp>
-#include <tfpp/api/grammar/type_keywords.hpp>
 #include <tfpp/api/grammar/version_text.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/text/trim.hpp>
@@ -10,6 +9,7 @@
 #include <tfpp/impl/document/model/reading_check.hpp>
 #include <tfpp/impl/files/load/reporter.hpp>
 #include <tfpp/impl/files/load/summaries.hpp>
+#include <tfpp/impl/language/grammar/type_keywords.hpp>
 #include <tfpp/type.hpp>
 
 #include <cstddef>

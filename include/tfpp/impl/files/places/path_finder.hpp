@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/view/walk.hpp>
 #include <tfpp/impl/document/view/block_walk.hpp>
 #include <tfpp/impl/document/view/value_path.hpp>
+#include <tfpp/impl/document/view/walk.hpp>
 #include <tfpp/impl/files/json/layout.hpp>
 #include <tfpp/impl/files/places/document_places.hpp>
 #include <tfpp/impl/files/places/item_places.hpp>

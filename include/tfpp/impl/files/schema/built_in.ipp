@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/schema/built_in.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/files/schema/built_in.hpp>
 #include <tfpp/impl/files/schema/image_builder.hpp>
 #include <tfpp/impl/files/schema/provider_source.hpp>
 

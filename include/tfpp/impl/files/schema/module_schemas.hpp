@@ -2,9 +2,9 @@
 #pragma once
 
 #include <tfpp/access.hpp>
-#include <tfpp/api/schema/built_in.hpp>
 #include <tfpp/api/schema/schemas.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/files/schema/built_in.hpp>
 #include <tfpp/impl/language/syntax/version_constraint.hpp>
 #include <tfpp/impl/meaning/secrets/sensitive_arguments.hpp>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/api/diagnostic/finding.hpp>
-#include <tfpp/api/grammar/built_ins.hpp>
+#include <tfpp/impl/language/grammar/built_ins.hpp>
 #include <tfpp/impl/language/grammar/registry.hpp>
 
 #include <optional>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/backend_settings.hpp>
+#include <tfpp/impl/language/grammar/backend_settings.hpp>
 
 #include <string_view>
 

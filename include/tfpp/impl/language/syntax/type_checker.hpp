@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/type_keywords.hpp>
 #include <tfpp/api/syntax/tree.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
+#include <tfpp/impl/language/grammar/type_keywords.hpp>
 #include <tfpp/impl/language/syntax/token_stream.hpp>
 #include <tfpp/impl/language/syntax/type_default.hpp>
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/type_conversion.hpp>
-#include <tfpp/api/grammar/type_keywords.hpp>
 #include <tfpp/api/syntax/tree.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
+#include <tfpp/impl/language/grammar/type_conversion.hpp>
+#include <tfpp/impl/language/grammar/type_keywords.hpp>
 
 #include <cstddef>
 #include <string_view>

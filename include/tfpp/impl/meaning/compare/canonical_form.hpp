@@ -2,11 +2,11 @@
 #pragma once
 
 #include <tfpp/api/expr/compare.hpp>
-#include <tfpp/api/grammar/type_keywords.hpp>
 #include <tfpp/impl/base/string_arena.hpp>
 #include <tfpp/impl/base/text/trim.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
+#include <tfpp/impl/language/grammar/type_keywords.hpp>
 #include <tfpp/impl/language/syntax/version_constraint.hpp>
 #include <tfpp/impl/meaning/compare/canonical_source.hpp>
 #include <tfpp/impl/meaning/compare/canonical_version.hpp>

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/api/edit/nested.hpp>
-#include <tfpp/api/view/walk.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/attribute_positions.hpp>
 #include <tfpp/impl/document/model/blocks_of_value.hpp>
@@ -13,6 +12,7 @@
 #include <tfpp/impl/document/model/json_comments.hpp>
 #include <tfpp/impl/document/model/unlisted_blocks.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
+#include <tfpp/impl/document/view/walk.hpp>
 #include <tfpp/impl/meaning/edit/marked_keys.hpp>
 
 #include <cstddef>

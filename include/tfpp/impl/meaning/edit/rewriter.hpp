@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/view/walk.hpp>
 #include <tfpp/impl/document/model/argument_comments.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
 #include <tfpp/impl/document/view/block_walk.hpp>
+#include <tfpp/impl/document/view/walk.hpp>
 
 #include <cstddef>
 #include <optional>

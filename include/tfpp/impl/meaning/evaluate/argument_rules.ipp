@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/meaning/evaluate/argument_rules.hpp>
 #include <tfpp/impl/meaning/evaluate/mismatch.hpp>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/type_conversion.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/language/grammar/type_conversion.hpp>
 #include <tfpp/impl/meaning/evaluate/convert.hpp>
 #include <tfpp/impl/meaning/evaluate/mismatch.hpp>
 #include <tfpp/impl/meaning/evaluate/number_operations.hpp>

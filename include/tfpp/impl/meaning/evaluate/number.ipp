@@ -2,10 +2,10 @@
 #pragma once
 
 #include <tfpp/api/evaluate/number.hpp>
-#include <tfpp/api/grammar/type_conversion.hpp>
 #include <tfpp/impl/base/float_bits.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/text/nearest_double.hpp>
+#include <tfpp/impl/language/grammar/type_conversion.hpp>
 #include <tfpp/impl/meaning/evaluate/number_operations.hpp>
 
 #include <charconv>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/view/walk.hpp>
 #include <tfpp/impl/document/model/block_likeness.hpp>
 #include <tfpp/impl/document/model/unlisted_blocks.hpp>
+#include <tfpp/impl/document/view/walk.hpp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
 
 #include <cstdint>

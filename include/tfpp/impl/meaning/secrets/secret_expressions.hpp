@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/address_words.hpp>
-#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/api/syntax/tree.hpp>
 #include <tfpp/grammar.hpp>
 #include <tfpp/impl/language/credentials/secret_text.hpp>
+#include <tfpp/impl/language/grammar/address_words.hpp>
+#include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/meaning/secrets/guessed_secrets.hpp>
 #include <tfpp/impl/meaning/secrets/secret_graph.hpp>
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include <tfpp/access.hpp>
-#include <tfpp/api/grammar/built_ins.hpp>
 #include <tfpp/impl/document/model/generated_content.hpp>
+#include <tfpp/impl/language/grammar/built_ins.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/language/grammar/provider_habits.hpp>
 #include <tfpp/impl/language/syntax/parser.hpp>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/address_words.hpp>
 #include <tfpp/api/plan/mocks.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
+#include <tfpp/impl/language/grammar/address_words.hpp>
 #include <tfpp/impl/meaning/evaluate/text_parts.hpp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
 #include <tfpp/impl/project/plan/mock_values.hpp>

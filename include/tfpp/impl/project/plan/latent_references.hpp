@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/address_words.hpp>
 #include <tfpp/api/grammar/feature_versions.hpp>
 #include <tfpp/impl/check/instances/module_instance.hpp>
 #include <tfpp/impl/check/module/referenced_block.hpp>
+#include <tfpp/impl/language/grammar/address_words.hpp>
 
 #include <optional>
 #include <string_view>

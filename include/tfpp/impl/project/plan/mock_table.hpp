@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/api/expr/visit.hpp>
-#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/api/plan/mocks.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
@@ -11,6 +10,7 @@
 #include <tfpp/impl/check/instances/addresses.hpp>
 #include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
+#include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/language/syntax/address/address_pattern.hpp>
 #include <tfpp/impl/language/syntax/address/provider_name.hpp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>

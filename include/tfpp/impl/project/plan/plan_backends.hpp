@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/check/rules/backend_settings.hpp>
+#include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/project/plan/plan_context.hpp>
 #include <tfpp/impl/project/plan/planned_body.hpp>
 

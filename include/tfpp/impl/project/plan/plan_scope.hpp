@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/built_ins.hpp>
 #include <tfpp/impl/check/instances/instance_scope.hpp>
 #include <tfpp/impl/check/module/allowance.hpp>
 #include <tfpp/impl/check/module/value_problem.hpp>
 #include <tfpp/impl/language/credentials/secret_text.hpp>
+#include <tfpp/impl/language/grammar/built_ins.hpp>
 #include <tfpp/impl/meaning/evaluate/evaluator.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/paths.hpp>
 #include <tfpp/impl/project/plan/latent_references.hpp>

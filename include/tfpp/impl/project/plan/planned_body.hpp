@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/type_conversion.hpp>
 #include <tfpp/api/load/json_value.hpp>
 #include <tfpp/impl/check/rules/body_report.hpp>
 #include <tfpp/impl/language/grammar/default_switches.hpp>
+#include <tfpp/impl/language/grammar/type_conversion.hpp>
 #include <tfpp/impl/meaning/evaluate/argument_rules.hpp>
 #include <tfpp/impl/project/plan/object_shape.hpp>
 #include <tfpp/impl/project/plan/pending_changes.hpp>

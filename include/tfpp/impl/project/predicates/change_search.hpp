@@ -2,12 +2,12 @@
 #pragma once
 
 #include <tfpp/api/predicates/plans.hpp>
-#include <tfpp/api/schema/built_in.hpp>
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/check/instances/addresses.hpp>
 #include <tfpp/impl/check/testing/block_search.hpp>
 #include <tfpp/impl/check/testing/guard_check.hpp>
 #include <tfpp/impl/check/testing/narrowing.hpp>
+#include <tfpp/impl/files/schema/built_in.hpp>
 #include <tfpp/impl/project/predicates/change_index.hpp>
 #include <tfpp/impl/project/predicates/changed_object.hpp>
 #include <tfpp/impl/project/predicates/object_context.hpp>

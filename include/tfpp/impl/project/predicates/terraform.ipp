@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/api/predicates/terraform.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/check/held_files.hpp>
+#include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/project/coverage.hpp>
 #include <tfpp/impl/project/folder_content.hpp>
 #include <tfpp/impl/project/refactor/root_version.hpp>

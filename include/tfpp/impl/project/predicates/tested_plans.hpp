@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/schema/built_in.hpp>
+#include <tfpp/impl/files/schema/built_in.hpp>
 #include <tfpp/impl/project/predicates/plan_gaps.hpp>
 
 #include <algorithm>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/backend_settings.hpp>
-#include <tfpp/api/grammar/built_ins.hpp>
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
+#include <tfpp/impl/language/grammar/backend_settings.hpp>
+#include <tfpp/impl/language/grammar/built_ins.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/language/syntax/printer.hpp>
 #include <tfpp/impl/project/refactor/folder_entries.hpp>

@@ -2,8 +2,8 @@
 #pragma once
 
 #include <tfpp/api/expr/visit.hpp>
-#include <tfpp/api/grammar/built_ins.hpp>
 #include <tfpp/impl/check/instances/addresses.hpp>
+#include <tfpp/impl/language/grammar/built_ins.hpp>
 #include <tfpp/impl/project/refactor/contents.hpp>
 #include <tfpp/impl/project/refactor/data_files.hpp>
 #include <tfpp/impl/project/refactor/path_pattern.hpp>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/api/load/json_value.hpp>
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/base/read_file.hpp>
+#include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/project/states/apply_setup.hpp>
 #include <tfpp/impl/project/states/shared_states.hpp>
 

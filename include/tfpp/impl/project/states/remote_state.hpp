@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/blocks/resource.hpp>
 #include <tfpp/impl/base/filesystem_path.hpp>
+#include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/project/states/connection_text.hpp>
 #include <tfpp/impl/project/states/root_backend.hpp>
 

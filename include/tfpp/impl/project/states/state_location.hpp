@@ -2,8 +2,8 @@
 #pragma once
 
 #include <tfpp/api/expr/native.hpp>
-#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/filesystem_path.hpp>
+#include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/project/real_path.hpp>
 #include <tfpp/impl/project/states/connection_text.hpp>
 #include <tfpp/impl/project/states/root_backend.hpp>

@@ -6,12 +6,12 @@
 //
 // See https://developer.hashicorp.com/terraform/cli/config/environment-variables
 
-#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/api/terraform/options.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/language/diagnostic/remedies.hpp>
+#include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/project/terraform/program_run.hpp>
 
 #include <algorithm>

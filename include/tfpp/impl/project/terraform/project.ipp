@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/api/terraform/project.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/project/paths.hpp>
 #include <tfpp/impl/project/states/apply_setup.hpp>
 

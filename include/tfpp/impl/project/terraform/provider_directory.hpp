@@ -4,12 +4,12 @@
 // `terraform providers schema` loads the backend, although it needs no state. Where the backend is
 // not initialized, tfpp asks in a directory that has the same providers and no backend.
 
-#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/api/load/json_value.hpp>
 #include <tfpp/blocks/resource.hpp>
 #include <tfpp/blocks/terraform.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/document.hpp>
+#include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/project/terraform/text_output.hpp>
 #include <tfpp/save.hpp>
 #include <tfpp/write_hcl.hpp>

@@ -3,7 +3,7 @@
 
 // Groups the steps of a reference into addresses, by the table in grammar/address_words.hpp.
 
-#include <tfpp/api/grammar/address_words.hpp>
+#include <tfpp/impl/language/grammar/address_words.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 
 #include <cstddef>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/address_words.hpp>
 #include <tfpp/api/syntax/tree.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
+#include <tfpp/impl/language/grammar/address_words.hpp>
 
 #include <cstddef>
 #include <cstdint>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/address_words.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
+#include <tfpp/impl/language/grammar/address_words.hpp>
 #include <tfpp/impl/language/syntax/address/step_scanner.hpp>
 #include <tfpp/impl/language/syntax/address/traversal.hpp>
 

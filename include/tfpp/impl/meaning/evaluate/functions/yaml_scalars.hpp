@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/type_conversion.hpp>
 #include <tfpp/impl/base/text/byte_encodings.hpp>
+#include <tfpp/impl/language/grammar/type_conversion.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/call.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/yaml_timestamp.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/yaml.hpp>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/tables/parts.hpp>
-#include <tfpp/api/grammar/tables/settings.hpp>
-#include <tfpp/api/grammar/tables/values.hpp>
 #include <tfpp/impl/base/compiler.hpp>
+#include <tfpp/impl/language/grammar/tables/parts.hpp>
+#include <tfpp/impl/language/grammar/tables/settings.hpp>
+#include <tfpp/impl/language/grammar/tables/values.hpp>
 
 /// Rows for test files and mock data files.
 namespace tfpp {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/tables/parts.hpp>
 #include <tfpp/impl/base/compiler.hpp>
+#include <tfpp/impl/language/grammar/tables/parts.hpp>
 
 /// Rows for the blocks that carry values into, through and out of a module: `variable`, `locals`,
 /// `module` and `output`.

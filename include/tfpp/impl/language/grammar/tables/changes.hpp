@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/tables/parts.hpp>
-#include <tfpp/api/grammar/tables/resources.hpp>
 #include <tfpp/impl/base/compiler.hpp>
+#include <tfpp/impl/language/grammar/tables/parts.hpp>
+#include <tfpp/impl/language/grammar/tables/resources.hpp>
 
 /// Rows for the blocks that act on existing objects: `moved`, `removed`, `import` and `check`.
 namespace tfpp {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/tables/parts.hpp>
 #include <tfpp/impl/base/compiler.hpp>
+#include <tfpp/impl/language/grammar/tables/parts.hpp>
 
 /// Rows for the blocks that set up a module: `terraform` and its nested blocks, OpenTofu's
 /// `language`, and `provider`.

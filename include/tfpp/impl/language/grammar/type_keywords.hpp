@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/type_conversion.hpp>
 #include <tfpp/api/grammar/type_kind.hpp>
+#include <tfpp/impl/language/grammar/type_conversion.hpp>
 
 #include <cstddef>
 #include <cstdint>

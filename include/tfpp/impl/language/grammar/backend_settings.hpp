@@ -4,7 +4,7 @@
 // What the settings of Terraform's backends mean. scripts/generate/backends.json has their names
 // and types.
 
-#include <tfpp/api/grammar/built_ins.hpp>
+#include <tfpp/impl/language/grammar/built_ins.hpp>
 
 #include <cstdint>
 #include <initializer_list>
