@@ -169,7 +169,7 @@ def public_type_problems(root):
     for path in sorted(root.glob("include/tfpp/impl/**/*.[hi]pp")):
         namespaces = []
         for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1):
-            if opened := re.match(r"(?:inline )?namespace ([\w:]+) \{$", line):
+            if opened := re.match(r"(?:inline )?namespace ([\w: ]+) \{$", line):
                 namespaces.append(opened[1])
             elif line.startswith("}  // namespace"):
                 namespaces.pop()
