@@ -243,8 +243,9 @@ BOOST_AUTO_TEST_CASE(each_file_has_a_function_that_stands_alone) {
   const std::string code = to_cpp(module);
   BOOST_TEST(has(code, R"(.for_each(var("services")))"));
   BOOST_TEST(has(code, "\n  outputs_tf().save(\"outputs.tf\""));
-  BOOST_TEST(has(to_cpp(module, {.scope = "app"}),
-                 "struct Configuration {\n  static constexpr auto main_tf = ::app::main_tf;"));
+  const std::string scoped = to_cpp(module, {.scope = "app"});
+  BOOST_TEST(has(scoped, " main_tf() {"));
+  BOOST_TEST(!has(scoped, "struct "));
 }
 
 std::string typed(const std::string& text) {

@@ -38,7 +38,6 @@ class Program {
     Pieces parts;
     for (const File& file : files_) parts.push_back(function_of(file, headers));
     if (scope.empty()) parts.push_back(main_function(headers));
-    if (!scope.empty() && files_.size() > 1) parts.push_back(earlier_struct(scope));
     return unit_of(std::move(headers), scope, separated(parts, "\n\n"));
   }
 
@@ -291,16 +290,6 @@ class Program {
     const bool hides = joined({"::", scope, "::"}).find("::terraform::") != std::string::npos;
     return joined({out, "\nnamespace ", scope, " {\nusing namespace tfpp;\n",
                    hides ? "using tfpp::terraform;\n" : "", "\n", code, "\n}\n"});
-  }
-
-  /// Up to release 0.5, the functions were members of this struct if files shared a block.
-  [[nodiscard]] std::string earlier_struct(std::string_view scope) const {
-    std::string out = "// The same functions as members.\nstruct Configuration {\n";
-    for (const File& file : files_) {
-      out += joined(
-          {"  static constexpr auto ", file.function, " = ::", scope, "::", file.function, ";\n"});
-    }
-    return out + "};";
   }
 
   std::string main_function(std::set<std::string>& headers) const {
