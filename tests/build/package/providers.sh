@@ -30,8 +30,8 @@ output=$(build/validate) && fail 'a value that the provider refuses went unnotic
 [[ $output == *algorithm*'configuration.cpp:'* ]] || fail "$output"
 sed -i 's/"ED2"})/&.set("bitz", 1)/' configuration.cpp
 cmake --build build --target generate
-build/generate other.tf.json && fail 'the generator saved an unknown argument'
-[[ ! -e other.tf.json ]]
+output=$(build/generate 2>&1) && fail 'the generator accepted an unknown argument'
+[[ $output == *bitz* && $(<main.tf.json) != *bitz* ]] || fail "$output"
 sed -i 's/^  Document doc;/  static_cast<void>(ports.at("misspelled"));\n&/' configuration.cpp
 cmake --build build --target generate
 [[ $(build/generate 2>&1 || echo "status $?") == *'map::at'*'status 1' ]] || fail 'the generator does not report an exception'

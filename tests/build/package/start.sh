@@ -30,9 +30,7 @@ cmake -S 'a#b' -B 'a#b/build' -G Ninja >/dev/null
 grep -q 'PROJECT_DIRECTORY=' 'a#b/build/build.ninja'
 
 cd infra
-build/generate main.tf
-[[ $(<main.tf) == "$shown" ]] || { echo 'main.tf is not what docs/first-project.md shows'; exit 1; }
-rm main.tf
+[[ $(build/generate main.tf 2>&1) == *usage:* && ! -e main.tf ]] || { echo 'generate accepts a file name'; exit 1; }
 
 echo '== a new source file compiles nothing else'
 cmake --build build
@@ -43,7 +41,7 @@ compiled=$(cmake --build build | grep 'Building CXX')
 
 echo '== an edit by hand fails the tests, and stops the save'
 sed -i 's/8080/8081/' main.tf.json
-for command in build/tests build/generate 'build/generate main.tf.json'; do
+for command in build/tests build/generate; do
   ! $command || { echo "$command accepts an edit"; exit 1; }
 done
 build/generate --overwrite-edits
