@@ -203,8 +203,8 @@ BOOST_AUTO_TEST_CASE(fmt_filters_the_standard_input) {
   BOOST_TEST(result.out == formatted_text);
 }
 
-BOOST_AUTO_TEST_CASE(fmt_accepts_the_old_name_of_the_insertion_order) {
-  const ProcessResult result = tfpp_with_input("fmt --order as-set -", unformatted);
+BOOST_AUTO_TEST_CASE(fmt_accepts_the_insertion_order_by_name) {
+  const ProcessResult result = tfpp_with_input("fmt --order insertion -", unformatted);
   BOOST_TEST(result.status == 0);
   BOOST_TEST(result.out == formatted_text);
 }

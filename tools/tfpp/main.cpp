@@ -258,9 +258,6 @@ struct CommandLine {
     fmt->add_flag("--diff", format_arguments.diff, "Do not write; print the changes as a diff");
     fmt->add_option("--order", format_arguments.order,
                     "For JSON: insertion (unchanged), sorted, or canonical (meta-arguments first)")
-        // Release 0.1 called it as-set.
-        ->transform(
-            [](const std::string& order) { return order == "as-set" ? "insertion" : order; })
         ->check(CLI::IsMember({"insertion", "sorted", "canonical"}));
     fmt->add_option("--target", format_arguments.target,
                     "Product and version to write for: terraform:1.9, opentofu:1.8");
