@@ -101,7 +101,7 @@ cmake_path(RELATIVE_PATH CMAKE_INSTALL_PREFIX
   BASE_DIRECTORY ${CMAKE_INSTALL_PREFIX}/${pkgconfig_dir} OUTPUT_VARIABLE pc_up)
 cmake_path(APPEND pc_includedir "\${prefix}" ${CMAKE_INSTALL_INCLUDEDIR})
 cmake_path(APPEND pc_datadir "\${prefix}" ${data_dir})
-tfpp_sources(pc_compiled "\${pkgdatadir}/src" released)
+tfpp_sources(pc_compiled "\${pkgdatadir}/src" core files checking tools)
 list(JOIN pc_compiled " " pc_compiled)
 tfpp_sources(pc_functions "\${pkgdatadir}/src" functions)
 list(JOIN pc_functions " " pc_functions)

@@ -13,8 +13,6 @@ function(tfpp_sources variable folder)
   set(files files/places.cpp load.cpp rewrite.cpp schema.cpp)
   set(checking check.cpp testing.cpp)
   set(tools convert.cpp project.cpp project/plans.cpp project/predicates.cpp project/save.cpp)
-  # Without CMake, these include the others.
-  set(released check.cpp convert.cpp load.cpp project.cpp rewrite.cpp schema.cpp testing.cpp)
   set(functions functions/charsets.cpp functions/compression.cpp functions/crypto.cpp functions/numbers.cpp
     functions/patterns.cpp functions/unicode.cpp functions/yaml.cpp)
   set(generator generate/class_writer.cpp generate/generate.cpp generate/inputs.cpp generate/library.cpp
@@ -107,7 +105,6 @@ endfunction()
 # tfpp_add_units(NAME FOLDER UNIT...): defines the static library NAME from these units.
 function(tfpp_add_units name folder)
   tfpp_add_static_library(${name})
-  target_compile_definitions(${name} PRIVATE TFPP_SUBFOLDERS_ARE_COMPILED)
   # g++ then collects no garbage below about 1.3 GB, which saves time, and sooner above, which saves memory.
   target_compile_options(${name} PRIVATE
     "$<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1048576;--param=ggc-min-expand=30>")
