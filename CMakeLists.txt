@@ -31,12 +31,7 @@ add_library(tfpp::core ALIAS tfpp_core)
 
 # tfpp_define_library(NAME): defines the compiled library tfpp::NAME, if what it needs is found.
 macro(tfpp_define_library name)
-  if(TFPP_INSTALL AND NOT PROJECT_IS_TOP_LEVEL)
-    set(tfpp_library ${name})
-    add_subdirectory(cmake/exportable ${name})
-  else()
-    cmake_language(CALL tfpp_add_${name} ${PROJECT_SOURCE_DIR}/src)
-  endif()
+  cmake_language(CALL tfpp_add_${name} ${PROJECT_SOURCE_DIR}/src)
   if(TARGET tfpp_${name})
     add_library(tfpp::${name} ALIAS tfpp_${name})
   endif()

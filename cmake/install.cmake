@@ -33,6 +33,19 @@ if(TARGET tfpp)
   install(EXPORT tfpp-targets NAMESPACE tfpp:: DESTINATION ${package_dir})
 endif()
 
+# A project that contains tfpp can export a target only if the libraries that it links are in an export set.
+# This set is never installed. It makes that export refer to tfpp::NAME, which find_package(tfpp) defines.
+if(NOT PROJECT_IS_TOP_LEVEL)
+  set(never COMPONENT tfpp_names EXCLUDE_FROM_ALL)
+  foreach(name IN ITEMS compiled_core compiled_library compiled functions functions_archive)
+    if(TARGET tfpp_${name})
+      set_property(TARGET tfpp_${name} PROPERTY EXPORT_NAME ${name})
+      install(TARGETS tfpp_${name} EXPORT tfpp-names ARCHIVE ${never} OPTIONAL)
+    endif()
+  endforeach()
+  install(EXPORT tfpp-names NAMESPACE tfpp:: DESTINATION ${package_dir} ${never})
+endif()
+
 configure_package_config_file(cmake/tfppConfig.cmake.in tfppConfig.cmake
   INSTALL_DESTINATION ${package_dir} PATH_VARS data_dir library_dir CMAKE_INSTALL_BINDIR
   NO_SET_AND_CHECK_MACRO)

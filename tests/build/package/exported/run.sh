@@ -23,6 +23,7 @@ cmake --build "$work/vendoring" --target libparts.a
 rm -r "$work/prefix"
 cmake --install "$work/vendoring" --prefix "$work/prefix"
 [[ -f $work/prefix/share/cmake/tfpp/tfppConfig.cmake && -z $(find "$work/prefix" -name 'tfpp-names*') ]]
+grep -F '"tfpp::compiled;tfpp::compiled_library;tfpp::compiled_core;tfpp::functions"' "$work/prefix/share/parts/parts-config.cmake"
 cmake "$work/app"
 cmake --build "$work/app"
 "$work/app/app" | diff ../expected.tf.json -

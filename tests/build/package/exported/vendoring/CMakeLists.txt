@@ -5,6 +5,6 @@ set(TFPP_INSTALL ON)
 add_subdirectory(../../../../.. tfpp)
 
 add_library(parts STATIC ../../compiled/other.cpp)
-target_link_libraries(parts PUBLIC tfpp::compiled tfpp::functions)
+target_link_libraries(parts PUBLIC tfpp::compiled tfpp::compiled_library tfpp::compiled_core tfpp::functions)
 install(TARGETS parts EXPORT parts)
 install(EXPORT parts DESTINATION share/parts FILE parts-config.cmake NAMESPACE team::)
