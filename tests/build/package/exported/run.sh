@@ -9,7 +9,7 @@ trap 'rm -rf "$work"' EXIT
 # The targets can also be exported if tfpp is built from its sources.
 cmake -S library -B "$work/source" -G Ninja -DCMAKE_PREFIX_PATH="$1" -DTFPP_BUILD_FROM_SOURCE=ON -DCMAKE_UNITY_BUILD=ON \
   -DCMAKE_BUILD_TYPE=Debug -DCMAKE_CXX_FLAGS_DEBUG=-O0
-[[ $(cmake --build "$work/source" --target archive) == *'.o'* ]]
+[[ $(ninja -C "$work/source" -t commands from_objects) == */tfpp_units/* ]]
 cmake -S library -B "$work/library" -G Ninja -DCMAKE_PREFIX_PATH="$1"
 cmake --build "$work/library" --target all from_objects
 cmake --install "$work/library" --prefix "$work/prefix"

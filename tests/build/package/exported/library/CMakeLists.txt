@@ -12,11 +12,6 @@ if(NOT has_tfpp)
   message(FATAL_ERROR "try_compile cannot use tfpp::compiled")
 endif()
 
-# Up to release 0.3, the target that is built from the sources had a file.
-if(TFPP_BUILD_FROM_SOURCE)
-  add_custom_target(archive COMMAND ${CMAKE_AR} t $<TARGET_FILE:tfpp::compiled_core> DEPENDS tfpp::compiled_core)
-endif()
-
 add_library(objects OBJECT EXCLUDE_FROM_ALL ../../terraform/main.cpp)
 target_link_libraries(objects PUBLIC tfpp::compiled tfpp::terraform)
 add_executable(from_objects EXCLUDE_FROM_ALL)
