@@ -49,7 +49,7 @@ endif()
 configure_package_config_file(cmake/tfppConfig.cmake.in tfppConfig.cmake
   INSTALL_DESTINATION ${package_dir} PATH_VARS data_dir library_dir CMAKE_INSTALL_BINDIR
   NO_SET_AND_CHECK_MACRO)
-configure_file(cmake/tfppConfigVersion.cmake.in tfppConfigVersion.cmake @ONLY)
+write_basic_package_version_file(tfppConfigVersion.cmake COMPATIBILITY AnyNewerVersion ARCH_INDEPENDENT)
 install(FILES
   cmake/tfppAbi.cpp
   cmake/tfppCompiled.cmake

@@ -6,7 +6,7 @@ if(NOT CLI11_FOUND)
   return()
 endif()
 
-# A build that is written for release 0.2 installs none of these libraries, and must keep working.
+# The libraries of tfpp::functions are optional, so the tool is built without them too.
 if(NOT TARGET tfpp_functions)
   message(WARNING "${tfpp_functions_MISSING} Without it, `tfpp check` cannot run functions such as regex.")
 endif()

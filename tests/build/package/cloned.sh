@@ -31,7 +31,7 @@ expect "${steps[@]}"
 
 echo '== an older tfpp'
 mkdir -p old/share/cmake/tfpp && touch old/share/cmake/tfpp/tfppConfig.cmake
-sed 's/@PROJECT_VERSION@/0.2.0/' "$root/cmake/tfppConfigVersion.cmake.in" >old/share/cmake/tfpp/tfppConfigVersion.cmake
+echo 'set(PACKAGE_VERSION 0.2.0)' >old/share/cmake/tfpp/tfppConfigVersion.cmake
 rejects_with_only "$work/old"
 expect "${steps[@]}" 'version: 0.2.0'
 

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: BSL-1.0
 cmake_minimum_required(VERSION 3.24)
 project(consumer LANGUAGES CXX)
-find_package(tfpp 0.2 REQUIRED)
+find_package(tfpp 0.11 REQUIRED)
 add_executable(consumer main.cpp)
 target_link_libraries(consumer PRIVATE tfpp::tfpp)
 # Warnings in tfpp's headers count too.
