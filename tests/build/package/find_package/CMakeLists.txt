@@ -1,7 +1,12 @@
 # SPDX-License-Identifier: BSL-1.0
 cmake_minimum_required(VERSION 3.24)
 project(consumer LANGUAGES CXX)
-find_package(tfpp REQUIRED)
+find_package(tfpp 0.10...0.11 QUIET)
+if(tfpp_FOUND)
+  message(FATAL_ERROR "the upper end of a range was ignored")
+endif()
+# A single version is a minimum.
+find_package(tfpp 0.11 REQUIRED)
 add_executable(consumer ../main.cpp)
 target_link_libraries(consumer PRIVATE tfpp::tfpp)
 
