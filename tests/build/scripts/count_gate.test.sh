@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# Tests how scripts/checks/count_gate.awk counts the log of a gate.
+# Tests how scripts/checks/count_gate.awk counts the log of a gate's check.
 set -euo pipefail
 tool=$(dirname "${BASH_SOURCE[0]}")/../../../scripts/checks/count_gate.awk
 

@@ -8,7 +8,7 @@ if ! command -v micromamba >/dev/null || ! command -v clang++-16 >/dev/null; the
   echo 'libc++ without std::stop_token: skipped (install clang-16 and micromamba)'
   exit 0
 fi
-# Debian's versions of libc++ exclude each other, and `.ci/run matrix` needs a newer one.
+# Debian's versions of libc++ exclude each other, and `.ci/run portability:matrix` needs a newer one.
 headers=build/libc++-16/include/c++/v1
 [[ -d $headers ]] || micromamba create -y -q -p "$PWD/build/libc++-16" -c conda-forge libcxx=16.0.0
 compile=(clang++-16 -std=c++20 -nostdinc++ -isystem "$headers" -Wall -Wextra -Werror -Iinclude

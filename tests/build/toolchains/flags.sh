@@ -18,7 +18,7 @@ for flag in -ffast-math -D_GLIBCXX_DEBUG; do
   echo "the same bytes with $flag: passed"
 done
 
-# Qt and <windows.h> define these. `.ci/run platforms` and `matrix` use their real headers.
+# Qt and <windows.h> define these. `.ci/run slow portability` uses their real headers.
 g++ -std=c++20 -Iinclude -DTFPP_SEPARATE_COMPILATION -fsyntax-only -x c++ - <<'END'
 #include <algorithm>
 #include <chrono>
