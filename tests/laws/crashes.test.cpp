@@ -2,6 +2,7 @@
 // Law R1: every call returns or throws `Error`, also for input with slips in it, and for the result
 // of any other call. Each input runs in a process of its own, so that the test survives a signal.
 #include "operations.hpp"
+#include "public_calls.hpp"
 #include "support/sample.hpp"
 #include "support/sanitized.hpp"
 
@@ -19,7 +20,6 @@
 #include <functional>
 #include <new>
 #include <set>
-#include <sstream>
 #include <stdexcept>
 #include <string>
 
@@ -119,26 +119,19 @@ void run_chain(std::uint32_t input, const Log& log) {
   }
 }
 
-/// Returns the name of the function that a line of a release's record calls, such as `diff` for
-/// `GIVES((tfpp::diff(a<const tfpp::Document&>(), ...`. Returns nothing unless the function takes a
-/// document, values or a plan, or is a member of one.
-std::string recorded_call(const std::string& line) {
-  const std::size_t call = line.find("((");
-  if (call == std::string::npos) return {};
-  bool is_wanted = false;
-  for (const std::string type :
-       {"Document", "VariableValues", "Loaded", "LoadedDirectory", "ModuleFiles", "Project", "Plan",
-        "testing::Subject", "detail::TestedPlans"}) {
-    for (const char* const end : {"&>()", ">()"})
-      is_wanted = is_wanted || line.find("tfpp::" + type + end) != std::string::npos;
+/// Returns the functions of the public headers that take a document, values or a plan, or are a
+/// member of one.
+std::set<std::string> public_calls(const std::filesystem::path& headers) {
+  const std::set<std::string> types{"Document",    "Loaded",      "LoadedDirectory",
+                                    "ModuleFiles", "Plan",        "Project",
+                                    "Subject",     "TestedPlans", "VariableValues"};
+  std::set<std::string> calls;
+  for (std::filesystem::recursive_directory_iterator file(headers), end; file != end; ++file) {
+    if (file->path().filename() == "impl") file.disable_recursion_pending();
+    if (file->path().extension() == ".hpp")
+      calls.merge(tfpp_test::PublicCalls::of(tfpp_test::read_file(file->path()), types));
   }
-  const std::size_t member = line.find(">().");
-  const bool is_member = line.compare(call, 4, "((a<") == 0 && member != std::string::npos;
-  const std::size_t end = line.find_first_of("(<)", is_member ? member + 4 : call + 2);
-  if (!is_wanted || end == std::string::npos || line[end] == ')') return {};
-  const std::size_t begin = line.find_last_of(":.(", end - 1) + 1;
-  const std::string name = line.substr(begin, end - begin);
-  return name.size() > 1 && name[0] >= 'a' && !name.starts_with("operator") ? name : "";
+  return calls;
 }
 
 BOOST_AUTO_TEST_SUITE(law_of_returning)
@@ -183,7 +176,7 @@ BOOST_AUTO_TEST_CASE(the_samples_are_valid_and_fit_their_schemas) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(the_table_has_every_released_call) {
+BOOST_AUTO_TEST_CASE(the_table_has_every_public_call) {
   const std::set<std::string> left_out{
       // These run Terraform.
       "accepted_by_terraform", "apply_in_order", "plans_in_terraform", "track", "working_directory",
@@ -194,17 +187,12 @@ BOOST_AUTO_TEST_CASE(the_table_has_every_released_call) {
   const std::filesystem::path tests = TFPP_TESTS;
   const std::string table = tfpp_test::read_file(tests / "laws/operations.hpp") +
                             tfpp_test::read_file(tests / "laws/operation_state.hpp");
-  std::set<std::string> calls;
-  for (const auto& release : std::filesystem::directory_iterator(tests / "compat")) {
-    if (!exists(release.path() / "record/api.cpp")) continue;
-    std::istringstream lines(tfpp_test::read_file(release.path() / "record/api.cpp"));
-    for (std::string line; std::getline(lines, line);) calls.insert(recorded_call(line));
-  }
+  const std::set<std::string> calls = public_calls(tests / "../include/tfpp");
   BOOST_TEST(calls.contains("render_template"));
   BOOST_TEST(calls.contains("erase_if"));
   for (const std::string& name : calls) {
     bool is_called = left_out.contains(name);
-    for (const char* const before : {" ", "(", "."})
+    for (const char* const before : {" ", "(", ".", "::"})
       for (const char* const after : {"(", "<"})
         is_called = is_called || table.find(before + name + after) != std::string::npos;
     BOOST_TEST(is_called, "laws/operations.hpp does not call " << name);
