@@ -17,6 +17,6 @@ mkdir generated && (cd generated && ../proxy)
 "$tfpp" diff "$root/tests/terraform/native/module" generated
 
 "$root/tests/terraform/native/sweep.py" cpp "$tfpp" "$root/tests/terraform/native/objects"
-# The stack of 0.1 also has dynamic blocks, policies and a provider alias.
-"$root/tests/terraform/native/sweep.py" cpp "$tfpp" "$root"/{,tests/compat/0.1/}examples/expected/aws_web_stack \
-  --schemas "$root/examples/typed/aws.json"
+# aws_stack also has dynamic blocks, policies and a provider alias.
+"$root/tests/terraform/native/sweep.py" cpp "$tfpp" "$root/examples/expected/aws_web_stack" \
+  "$root/tests/terraform/native/aws_stack" --schemas "$root/examples/typed/aws.json"
