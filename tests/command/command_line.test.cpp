@@ -442,6 +442,20 @@ BOOST_AUTO_TEST_CASE(converts_between_the_syntaxes) {
   BOOST_TEST(std::filesystem::exists(folder.path("out/tests/a.tftest.json")));
 }
 
+BOOST_AUTO_TEST_CASE(hcl_leaves_out_null_members_if_attributes_become_blocks) {
+  const std::string text =
+      R"({"resource": {"aws_security_group": {"a": {"ingress": [{"to_port": 1, "self": null}]}}}})";
+  BOOST_TEST(has(tfpp_with_input("hcl -", text).out, "self"));
+  BOOST_TEST(has(tfpp_with_input("hcl --attributes-as-blocks -", text).out, "to_port = 1\n  }"));
+}
+
+BOOST_AUTO_TEST_CASE(diff_can_ignore_comments) {
+  const Folder folder(
+      Files{{"a.tf", "# Why.\nvariable \"a\" {}\n"}, {"b.tf", "variable \"a\" {}\n"}});
+  BOOST_TEST(tfpp({"diff", folder.path("a.tf"), folder.path("b.tf")}).status == 1);
+  BOOST_TEST(tfpp({"diff", "--no-comments", folder.path("a.tf"), folder.path("b.tf")}).status == 0);
+}
+
 BOOST_AUTO_TEST_CASE(fmt_formats_native_files) {
   const Folder folder(Files{{"env/a.tfvars", "a=1\n"}, {"broken.tf", "a = \n"}});
   BOOST_TEST(tfpp({"fmt", "-r", folder.path()}).status == 2);

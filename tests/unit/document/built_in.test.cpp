@@ -26,6 +26,16 @@ BOOST_AUTO_TEST_CASE(a_backend_is_literal_but_its_remote_state_is_a_template) {
       R"({"data":{"terraform_remote_state":{"a":{"backend":"s3","config":{"key":"$${k}","assume_role":{"role_arn":"r"}}}}}})");
 }
 
+BOOST_AUTO_TEST_CASE(each_backend_class_writes_its_own_type) {
+  const auto is = [](const auto& state, const std::string& type) {
+    return written(Terraform().backend(state)).find('"' + type + "\":") != std::string::npos;
+  };
+  BOOST_TEST(is(backend::Azurerm().key("app").encryption_scope("states"), "azurerm"));
+  BOOST_TEST((is(backend::Consul(), "consul") && is(backend::Cos(), "cos")));
+  BOOST_TEST((is(backend::Gcs(), "gcs") && is(backend::Http(), "http")));
+  BOOST_TEST((is(backend::Oci(), "oci") && is(backend::Oss(), "oss") && is(backend::Pg(), "pg")));
+}
+
 BOOST_AUTO_TEST_CASE(a_remote_state_fits_its_target_and_has_no_literal_credentials) {
   const auto state = backend::Kubernetes().token("hunter2").exec(
       backend::Kubernetes::Exec({.api_version = "v", .command = "c"}));

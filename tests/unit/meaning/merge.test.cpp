@@ -77,6 +77,14 @@ BOOST_AUTO_TEST_CASE(reports_and_skips_duplicate_declarations) {
   BOOST_TEST(text_of(all) == R"({"variable":{"a":{},"b":{}},"provider":{"p":{"alias":"q"}}})");
 }
 
+BOOST_AUTO_TEST_CASE(a_conflict_of_loaded_blocks_names_their_files) {
+  Document first = load(R"(output "id" { value = 1 })", {.name = "first.tf"}).value();
+  const Document second = load(R"(output "id" { value = 2 })", {.name = "second.tf"}).value();
+  const MergeConflict conflict = merge(first, second).at(0);
+  BOOST_TEST(conflict.existing_file == "first.tf");
+  BOOST_TEST(conflict.incoming_file == "second.tf");
+}
+
 BOOST_AUTO_TEST_CASE(skips_only_the_conflicting_locals_and_settings) {
   Document all = document_of(Locals({{"x", 1}}), Terraform().backend("s3", {{"bucket", "b"}}));
   std::vector<MergeConflict> conflicts = merge(

@@ -57,7 +57,9 @@ BOOST_AUTO_TEST_CASE(a_wrong_path_to_hand_back_deletes_nothing) {
                      {"cannot hand back out.tf", "p/out.tf"}));
   BOOST_TEST(has("p/out.tf"));
 
-  save(project(root()).hand_back("p/out.tf"));
+  const SaveReport report = project(root()).hand_back("p/out.tf").save(top.path(), options);
+  BOOST_TEST(report.handed_back == std::vector<std::string>{"p/out.tf"},
+             boost::test_tools::per_element());
   std::filesystem::remove(top.path() / "p/out.tf");
   BOOST_CHECK_NO_THROW(save(project(root()).hand_back("p/out.tf")));
 }
