@@ -38,8 +38,8 @@ tfpp_assign(functions
   unit/meaning/evaluate/functions/
   unit/meaning/evaluate/number_format unit/meaning/evaluate/unknown_values)
 tfpp_assign(project
-  unit/check/testing/ unit/meaning/structs/ unit/project/
-  laws/policies laws/references laws/states stored/stored_data unit/check/built_lint unit/files/load/broken_files
+  stored/ unit/check/testing/ unit/meaning/structs/ unit/project/
+  laws/policies laws/references laws/states unit/check/built_lint unit/files/load/broken_files
   unit/files/source_map unit/meaning/edit/deep_merge unit/meaning/scope unit/meaning/structs)
 tfpp_assign(running
   unit/project/terraform/
@@ -66,7 +66,7 @@ tfpp_assign(tool
   laws/secrets unit/document/built_in unit/document/required_providers)
 
 file(GLOB_RECURSE found_tests RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *.test.cpp)
-list(FILTER found_tests EXCLUDE REGEX "^compat/0\\.[0-9]+/")
+list(FILTER found_tests EXCLUDE REGEX "^docs/released/")
 set(assignments "")
 foreach(test IN LISTS found_tests)
   # Files in a unity build share their unnamed namespace.

@@ -18,10 +18,10 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 UNLINTED = Path("scripts/checks/unlinted_files.txt")
-# Copies of what a release shipped, and what was generated from one. They must stay as they were.
-FROZEN = re.compile(r"tests/compat/(0\.1|[\d.]+/generated|[\d.]+/record)/")
+# Copies of what a release shipped, and what was generated from one. Only upgrade steps change them.
+FROZEN = re.compile(r"tests/docs/released/")
 CXX_FLAGS = ["-std=c++20", "-Iinclude", "-Isrc", "-Itests", "-Ibuild/tidy/tests/tfpp_generated",
-             *(f"-I{folder}" for folder in sorted(Path("tests/compat").glob("*/generated"))),
+             "-Itests/stored/data", "-Itests/docs/released/generated/classes",
              "-DBOOST_TEST_DYN_LINK", "-DTFPP_SEPARATE_COMPILATION", "-DTFPP_TEST_HAS_FUNCTIONS=1",
              '-DTFPP_TESTS=""', '-DTFPP_DOCS=""', '-DTFPP_COMMAND=""', '-DGUARD_SCHEMAS=""']
 LIBRARY_FOLDERS = ("core", "files", "functions", "project")
@@ -78,7 +78,7 @@ def tidy_commands(files: list[Path], scratch: Path) -> list[Command]:
     # The compiler spells a path as it was included, such as `tests/unit/check/../support/x.hpp`.
     names = "|".join(re.escape("/".join(file.parts[-2:])) for file in sources)
     return [[program, "--quiet", "--config-file=.clang-tidy", f"--header-filter=(^|/)({names})$", str(unit),
-             "--", *CXX_FLAGS, *["-DTFPP_API_0_1"] * unit.stem.endswith("_0_1")] for unit in units]
+             "--", *CXX_FLAGS] for unit in units]
 
 
 def commands(files: list[Path], scratch: Path) -> list[Command]:

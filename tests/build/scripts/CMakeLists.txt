@@ -14,8 +14,6 @@ add_test(NAME scripts/grammar_gaps
 set_tests_properties(scripts/grammar_gaps PROPERTIES SKIP_RETURN_CODE 77)
 add_test(NAME scripts/lint COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint.test.sh)
 set_tests_properties(scripts/lint PROPERTIES SKIP_RETURN_CODE 77)
-add_test(NAME scripts/record_api COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/record_api.test.sh)
-set_tests_properties(scripts/record_api PROPERTIES SKIP_RETURN_CODE 77)
 
 add_executable(tfpp_counted_cases counted_cases.cpp)
 target_link_libraries(tfpp_counted_cases PRIVATE tfpp_test_support)

@@ -1,8 +1,0 @@
-module "dns" {
-  source = "./dns"
-  count  = 1
-}
-
-output "zone" {
-  value = module.dns[0].zone
-}

@@ -1,6 +1,0 @@
-module "dns" {
-  source = "./dns"
-  providers = {
-    aws = aws.west
-  }
-}

@@ -1,6 +1,0 @@
-variable "provider_name" { type = string }
-
-module "dns" {
-  source    = "./dns"
-  providers = { aws = var.provider_name }
-}

@@ -1,5 +1,0 @@
-variable "id" {}
-
-data "aws_vpc" "given" {
-  id = var.id
-}

@@ -1,2 +1,0 @@
-teams = [{ name = "web", port = 8080 }]
-owner = "platform"

@@ -1,7 +1,0 @@
-variable "name" {
-  type = string
-}
-
-output "label" {
-  value = "worker-${var.name}"
-}

@@ -1,5 +1,0 @@
-locals {
-  size = 2
-  idle = 1
-  spare = 3
-}

@@ -1,3 +1,0 @@
-output "notes" {
-  value = file("unbuilt.txt")
-}

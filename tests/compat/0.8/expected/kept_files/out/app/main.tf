@@ -1,5 +1,0 @@
-locals {
-    port = 443
-
-    name = "web"
-}

@@ -1,1 +1,0 @@
-output "port" { value = local.port }

@@ -1,7 +1,0 @@
-terraform {
-  cloud {
-    workspaces {
-      name = "app"
-    }
-  }
-}

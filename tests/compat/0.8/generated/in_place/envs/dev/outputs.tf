@@ -1,1 +1,0 @@
-output "network" { value = cloud_network.main.id }

@@ -1,2 +1,0 @@
-env    = "dev"
-region = "north"

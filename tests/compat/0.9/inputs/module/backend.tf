@@ -1,7 +1,0 @@
-# SPDX-License-Identifier: BSL-1.0
-
-terraform {
-  backend "local" {
-    path = "dev.tfstate"
-  }
-}
