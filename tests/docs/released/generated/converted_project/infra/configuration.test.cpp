@@ -1,0 +1,19 @@
+#include "configuration.hpp"
+
+// This defines main, so leave it out of any further file of tests.
+#define BOOST_TEST_MODULE infra
+#include <boost/test/unit_test.hpp>
+
+using namespace tfpp::testing;
+
+BOOST_AUTO_TEST_CASE(the_configuration_is_valid) {
+  // A note says what was not checked, such as a module that the target install_modules has
+  // not installed. To fail on notes too, set fail_on_notes in check_options().
+  const tfpp::Diagnostics found = new_findings(configuration());
+  BOOST_TEST(found.empty(), found);
+}
+
+// If this fails, run build/generate, and commit what it writes.
+BOOST_AUTO_TEST_CASE(the_generated_files_are_current) {
+  BOOST_TEST(configuration().is_current(output_folder, save_options()));
+}

@@ -1,0 +1,2 @@
+#include "stack.hpp"
+int main() { stack().save("main.tf.json"); }

@@ -1,0 +1,6 @@
+variable "big" { default = false }
+
+module "app" {
+  source = "./app"
+  size   = var.big ? 100 : null
+}

@@ -1,0 +1,2 @@
+api: {name: api, port: 8080}
+batch: {name: batch}

@@ -1,0 +1,5 @@
+teams:
+  - name: api
+    prot: 8443
+  - name: batch
+    tier: cache
