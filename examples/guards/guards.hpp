@@ -31,7 +31,7 @@ inline Verdict require(const std::string& rule, const std::vector<Verdict>& part
   if (doubts.find("aws_caller_identity") != std::string::npos && !doubts.ends_with(advice))
     doubts += advice;
   return doubts.empty() ? Verdict(true, rule)
-                        : tfpp::detail::undecided_verdict("cannot tell whether " + rule + doubts);
+                        : Verdict::cannot_tell("cannot tell whether " + rule + doubts);
 }
 
 /// Objects that may break a rule.
@@ -66,8 +66,7 @@ inline Verdict in_each_root(const Stack& stack, Verdict (*guard)(const Plan&)) {
   for (const auto& [root, plan] : stack.roots) {
     const Verdict own = guard(plan);
     const std::string message = "in " + root + ": " + own.message();
-    parts.push_back(own.undecided() ? tfpp::detail::undecided_verdict(message)
-                                    : Verdict(bool(own), message));
+    parts.push_back(own.undecided() ? Verdict::cannot_tell(message) : Verdict(bool(own), message));
   }
   return require("each root follows the rule", parts);
 }

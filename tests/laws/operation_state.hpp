@@ -56,7 +56,7 @@ struct OperationState {
   /// Returns the path of a value in the block at `address`, a start of it, or a longer path.
   std::string path(const std::string& address) {
     std::vector<std::string> paths{"tags.Team", "ingress", "lifecycle"};
-    detail::visit_values(document, [&](const tfpp::detail::ValuePosition& at) {
+    tfpp::detail::visit_values(document, [&](const tfpp::detail::ValuePosition& at) {
       if (at.block.address() == address) paths.emplace_back(at.path);
     });
     std::string path = random.pick(paths);
@@ -117,7 +117,7 @@ struct OperationState {
     if (one_in(6)) options.disabled = {"undeclared-variable"};
     if (one_in(6)) options.errors = {"unused-local"};
     const auto rule = [](const tfpp::Document& module, tfpp::RuleReport& report) {
-      detail::visit_values(
+      tfpp::detail::visit_values(
           module, [&](const tfpp::detail::ValuePosition& at) { report.warning(at, "A value"); });
     };
     if (one_in(8)) options.rules = {{"every-value", rule}};

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/text_stream.hpp>
 
@@ -37,6 +36,8 @@ class [[nodiscard]] Verdict {
  public:
   /// Creates a verdict that has `passed` or not, with `message` as its explanation.
   Verdict(bool passed, std::string message);  // NOLINT(performance-unnecessary-value-param)
+  /// Creates the verdict of a predicate that cannot tell, with `message` as the reason.
+  static Verdict cannot_tell(std::string message);
 
   /// Returns true if the predicate passed.
   [[nodiscard]] explicit operator bool() const noexcept { return passed_; }
@@ -61,25 +62,12 @@ class [[nodiscard]] Verdict {
   }
 
  private:
-  friend struct detail::Access;
-  /// Creates the verdict of a predicate that cannot tell.
-  explicit Verdict(std::string message);
-
   bool passed_;
   std::string message_;
   bool undecided_ = false;
 };
 
 }  // namespace testing
-
-namespace detail {
-
-/// Returns the verdict of a predicate that cannot tell.
-inline testing::Verdict undecided_verdict(std::string message) {
-  return Access::make<testing::Verdict>(std::move(message));
-}
-
-}  // namespace detail
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -27,9 +27,9 @@ TFPP_INLINE BlockSearch::BlockSearch(std::string description,
 TFPP_INLINE testing::Verdict BlockSearch::judge(Quantifier quantifier, std::size_t count,
                                                 const GuardCheck& check) const {
   for (const testing::Expectation& expectation : expected_)
-    if (!expectation.error().empty()) return undecided_verdict(expectation.error());
+    if (!expectation.error().empty()) return testing::Verdict::cannot_tell(expectation.error());
   if (std::string problem = check.misfit(expected_, candidates_); !problem.empty())
-    return undecided_verdict(std::move(problem));
+    return testing::Verdict::cannot_tell(std::move(problem));
   forbids_match_ =
       quantifier == Quantifier::none || (quantifier == Quantifier::exactly && count == 0);
   testing::Verdict verdict = decide(quantifier, count);
@@ -47,7 +47,7 @@ TFPP_INLINE testing::Verdict BlockSearch::decide(Quantifier quantifier, std::siz
   if (!verdict || (is_count && count != 0)) return verdict;
   for (const Candidate& other : others_) {
     if (!is_all && compared(other).matches())
-      return undecided_verdict(joined(
+      return testing::Verdict::cannot_tell(joined(
           {"cannot tell whether the guard is meant to stop ", name_of(other), ": ", other.doubt}));
   }
   if (candidates_.empty() && !expected_.empty())
@@ -61,7 +61,7 @@ TFPP_INLINE testing::Verdict BlockSearch::reread(const testing::Verdict& passed,
     const MatchRecord record = compared(candidate, /*corrects_slips=*/true);
     if (wants_match ? record.matches() : record.differs()) continue;
     shows_values_ = true;
-    return undecided_verdict(
+    return testing::Verdict::cannot_tell(
         joined({"cannot tell, because ", name_of(candidate),
                 " seems to pass only through a mistake in the guard:", reading_.advice(),
                 reading_.has_taken_key() ? if_guard_is_right : ""}));
@@ -186,7 +186,7 @@ TFPP_INLINE std::uint64_t BlockSearch::total_of(const std::vector<Outcome>& outc
 
 TFPP_INLINE testing::Verdict BlockSearch::undecided(std::string_view question,
                                                     const Outcomes& outcomes) const {
-  return undecided_verdict(
+  return testing::Verdict::cannot_tell(
       joined({"cannot tell whether ", question, ":", details(outcomes.undecided),
               left_out_.empty() ? "" : "\n  ", left_out_}));
 }

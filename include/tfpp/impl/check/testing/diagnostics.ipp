@@ -58,13 +58,13 @@ namespace testing {
 
 TFPP_INLINE Verdict checks_clean(const Subject& subject, const CheckOptions& options) {
   if (detail::Access::held(subject) != nullptr && detail::Access::held(subject)->reached().empty())
-    return detail::undecided_verdict(subject.problem());
+    return testing::Verdict::cannot_tell(subject.problem());
   const Diagnostics found = detail::check_subject(subject, options);
   if (found.empty() && detail::lacks_files(subject, options))
-    return detail::undecided_verdict(subject.problem());
+    return testing::Verdict::cannot_tell(subject.problem());
   if (found.empty() || detail::unchecked_folders(found) != found.size())
     return detail::is_clean(found);
-  return detail::undecided_verdict(
+  return testing::Verdict::cannot_tell(
       detail::failed_check("cannot tell without the project", found).message());
 }
 TFPP_INLINE Verdict checks_clean(const ModuleFiles& files, const CheckOptions& options) {
@@ -74,12 +74,12 @@ TFPP_INLINE Verdict checks_clean(const ModuleFiles& files, const CheckOptions& o
 TFPP_INLINE Verdict has_diagnostic(const Subject& subject, std::string_view rule,
                                    std::string_view address, const CheckOptions& options) {
   if (detail::Access::held(subject) != nullptr && detail::Access::held(subject)->reached().empty())
-    return detail::undecided_verdict(subject.problem());
+    return testing::Verdict::cannot_tell(subject.problem());
   const Diagnostics found = detail::check_subject(subject, options);
   Verdict verdict = has_diagnostic(found, rule, address);
   if (verdict || (subject.problem().empty() && detail::unchecked_folders(found) == 0))
     return verdict;
-  return detail::undecided_verdict(verdict.message());
+  return testing::Verdict::cannot_tell(verdict.message());
 }
 TFPP_INLINE Verdict has_diagnostic(const ModuleFiles& files, std::string_view rule,
                                    std::string_view address, const CheckOptions& options) {

@@ -111,12 +111,12 @@ namespace testing {
 
 TFPP_INLINE Verdict matches_golden(const Subject& subject, const std::filesystem::path& path,
                                    const WriteOptions& options) {
-  if (!subject.problem().empty()) return detail::undecided_verdict(subject.problem());
+  if (!subject.problem().empty()) return testing::Verdict::cannot_tell(subject.problem());
   const Document* document = &subject.document();
   if (detail::Access::held(subject) != nullptr) {
     const detail::HeldFiles& files = detail::Access::held(subject)->files();
     if (files.documents.size() != 1 || !files.texts.empty() || !files.missing_states.empty()) {
-      return detail::undecided_verdict(
+      return testing::Verdict::cannot_tell(
           "cannot tell, because a golden file holds one document and the subject has other files; "
           "compare them all with project.is_current(directory), or pass root.document(name) or "
           "project.documents().at(path)");

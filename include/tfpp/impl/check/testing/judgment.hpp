@@ -22,7 +22,7 @@ struct Judgment {
   std::string remarks{};
 
   static Judgment cannot_tell(std::string message) {
-    return {undecided_verdict(std::move(message))};
+    return {testing::Verdict::cannot_tell(std::move(message))};
   }
 
   /// Returns the whole verdict. Prints one that passes with a warning, because test frameworks
@@ -30,7 +30,7 @@ struct Judgment {
   [[nodiscard]] testing::Verdict announced() const {
     // The key of an instance may be a URL.
     std::string message = without_passwords(verdict.message());
-    if (verdict.undecided()) return undecided_verdict(std::move(message));
+    if (verdict.undecided()) return testing::Verdict::cannot_tell(std::move(message));
     for (const std::string& warning : warnings) message += "\nwarning: " + text::printable(warning);
     testing::Verdict whole(static_cast<bool>(verdict), message + remarks);
     if (whole && !warnings.empty())

@@ -19,7 +19,7 @@ namespace tfpp::testing {
 
 TFPP_INLINE Verdict references(const Subject& subject, std::string_view from, std::string_view to) {
   using detail::joined;
-  if (!subject.problem().empty()) return detail::undecided_verdict(subject.problem());
+  if (!subject.problem().empty()) return testing::Verdict::cannot_tell(subject.problem());
   bool has_source = false;
   std::set<std::string> others;
   std::string doubt;
@@ -57,7 +57,7 @@ TFPP_INLINE Verdict references(const Subject& subject, std::string_view from, st
   }
   if (!has_source) return {false, joined({"there is no ", from, " that could refer to ", to})};
   if (!doubt.empty())
-    return detail::undecided_verdict(
+    return testing::Verdict::cannot_tell(
         joined({"cannot tell whether ", from, " reads ", to, ", because ", doubt}));
   std::string message = joined({from, " does not refer to ", to});
   if (others.empty()) return {false, message += "; it refers to nothing"};

@@ -32,7 +32,7 @@ inline testing::Verdict round_trip_of(const Document& document, const std::strin
 namespace testing {
 
 TFPP_INLINE Verdict round_trips(const Subject& subject, const WriteOptions& options) {
-  if (!subject.problem().empty()) return detail::undecided_verdict(subject.problem());
+  if (!subject.problem().empty()) return testing::Verdict::cannot_tell(subject.problem());
   if (detail::Access::held(subject) == nullptr)
     return detail::round_trip_of(subject.document(), "the document", options);
   const detail::HeldFiles& files = detail::Access::held(subject)->files();

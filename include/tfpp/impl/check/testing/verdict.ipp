@@ -34,8 +34,10 @@ TFPP_INLINE Verdict::Verdict(bool passed,
                              std::string message)  // NOLINT(performance-unnecessary-value-param)
     : passed_(passed), message_(detail::printable_message(message)) {}
 
-TFPP_INLINE Verdict::Verdict(std::string message) : Verdict(false, std::move(message)) {
-  undecided_ = true;
+TFPP_INLINE Verdict Verdict::cannot_tell(std::string message) {
+  Verdict out(false, std::move(message));
+  out.undecided_ = true;
+  return out;
 }
 
 }  // namespace testing

@@ -336,7 +336,7 @@ class ChangeSearch {
     if (search.candidates().size() == 1 || pattern_.has_wildcards()) return passed;
     const testing::Verdict each = search.judge(Quantifier::all, 0, {});
     if (each) return passed;
-    return undecided_verdict(
+    return testing::Verdict::cannot_tell(
         joined({"cannot tell, because several roots have this output; choose one with "
                 "plan_offline(project).at(root)\n",
                 each.message()}));

@@ -34,7 +34,7 @@ TFPP_INLINE Verdict keeps_addresses(const Subject& before, const Subject& after,
       detail::Access::conditions(selector).empty()
           ? detail::SubjectSearch::Selection()
           : detail::SubjectSearch(before, selector).selection();
-  if (!narrowed.problem.empty()) return detail::undecided_verdict(narrowed.problem);
+  if (!narrowed.problem.empty()) return testing::Verdict::cannot_tell(narrowed.problem);
   const bool selects_calls = detail::Access::block_type(selector) == grammar::module_block.name;
   const auto find_losses = [&](bool is_certainly_selected) {
     const auto selects = [&](std::string_view type, std::string_view kind, std::string_view name) {
@@ -72,7 +72,7 @@ TFPP_INLINE Verdict keeps_addresses(const Subject& before, const Subject& after,
         "\nThe moves that a save records are only in its directory; to count them, pass that "
         "directory as the later version.";
   if (!message.empty())
-    return losses.is_certain ? Verdict(false, message) : detail::undecided_verdict(message);
+    return losses.is_certain ? Verdict(false, message) : testing::Verdict::cannot_tell(message);
   if (losses.selected == 0 && !narrowed.excluded.empty())
     return {false, detail::nothing_meets_conditions(what + " in the earlier version")};
   if (losses.selected == 0)

@@ -95,7 +95,7 @@ TFPP_INLINE std::size_t exempt(Plan& plan, std::string_view pattern) {
 
 TFPP_INLINE Verdict is_no_op(const Plan& plan) {
   if (std::string failure = detail::failure_of(plan); !failure.empty())
-    return detail::undecided_verdict(std::move(failure));
+    return testing::Verdict::cannot_tell(std::move(failure));
   const std::string changes = detail::first_few(detail::lines_of(plan, false));
   if (!changes.empty()) return {false, detail::joined({"expected no changes, found ", changes})};
   if (plan.has_changes && !detail::has_moves(plan))
@@ -103,7 +103,7 @@ TFPP_INLINE Verdict is_no_op(const Plan& plan) {
   const std::string left_out = detail::left_out_changes(
       plan, creates(), [](const ResourceChange& one) { return !one.is_data; });
   if (left_out.empty()) return {true, "the plan has no changes"};
-  return detail::undecided_verdict("cannot tell whether there are changes:\n  " + left_out);
+  return testing::Verdict::cannot_tell("cannot tell whether there are changes:\n  " + left_out);
 }
 
 TFPP_INLINE ChangeSelector ChangeSelector::having(std::string_view name) const {
