@@ -43,8 +43,8 @@ Reported reported_in(std::string_view output) {
   }
   if (log.count == 0)
     throw CommandError(
-        "standard input is not Terraform's JSON output; run: terraform validate -json | tfpp "
-        "explain");
+        "standard input is not Terraform's JSON output, in UTF-8 or with a byte order mark; run: "
+        "terraform validate -json | tfpp explain");
   return {std::move(log.diagnostics), broken_line};
 }
 

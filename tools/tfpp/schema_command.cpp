@@ -4,7 +4,6 @@
 #include "lock_files.hpp"
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
-#include <tfpp/impl/base/text/encoding.hpp>
 #include <tfpp/impl/files/schema/packed.hpp>
 #include <tfpp/schema_diff.hpp>
 
@@ -105,9 +104,7 @@ void print_items(SchemaItem parent, std::size_t level, std::size_t depth) {
 }
 
 tfpp::LoadedSchemas schemas_from_standard_input() {
-  const std::string bytes = read_text("-");
-  std::string storage;
-  return tfpp::parse_schemas(tfpp::detail::text::as_utf8(bytes, storage), "<stdin>");
+  return tfpp::parse_schemas(read_text("-"), "<stdin>");
 }
 
 /// Loads the module or file that `--used-by` names.

@@ -24,11 +24,14 @@ BOOST_AUTO_TEST_CASE(leaves_utf8_alone_but_for_its_mark) {
   BOOST_TEST(decoded("\0\0\0\0"sv) == "\0\0\0\0"sv);
 }
 
-BOOST_AUTO_TEST_CASE(decodes_utf16_in_both_orders_with_or_without_a_mark) {
+BOOST_AUTO_TEST_CASE(decodes_utf16_in_both_orders_after_a_mark) {
   for (const std::string_view bytes :
-       {"\xFF\xFE{\0\xEB\0\x3D\xD8\0\xDE"sv, "\xFE\xFF\0{\0\xEB\xD8\x3D\xDE\0"sv,
-        "{\0\xEB\0\x3D\xD8\0\xDE"sv, "\0{\0\xEB\xD8\x3D\xDE\0"sv})
+       {"\xFF\xFE{\0\xEB\0\x3D\xD8\0\xDE"sv, "\xFE\xFF\0{\0\xEB\xD8\x3D\xDE\0"sv})
     BOOST_TEST(decoded(bytes) == "{ë\U0001F600");
+}
+
+BOOST_AUTO_TEST_CASE(does_not_guess_utf16_without_a_mark) {
+  for (const std::string_view bytes : {"{\0}\0"sv, "\0{\0}"sv}) BOOST_TEST(decoded(bytes) == bytes);
 }
 
 BOOST_AUTO_TEST_CASE(keeps_broken_utf16_visible) {

@@ -56,6 +56,8 @@ BOOST_AUTO_TEST_CASE(names_what_is_wrong_around_the_object) {
   check_every_reader_says("", "is empty");
   check_every_reader_says("\xFF\xFE", "is empty");
   check_every_reader_says("PK\3\4...", "terraform show -json");
+  for (const bool is_big_endian : {false, true})
+    check_every_reader_says(utf16(plan_json, is_big_endian).substr(2), "without a byte order mark");
   check_every_reader_says("No changes.\n", "-json");
   check_every_reader_says("x\n{\"a\":\"}\\\"\"}\n::debug::done\n", "follows it on line 3");
   check_every_reader_says("{}\n{}\n", "follows it on line 2");
@@ -73,6 +75,11 @@ BOOST_AUTO_TEST_CASE(a_configuration_in_utf16_is_rejected_by_name) {
     BOOST_TEST(!loaded);
     BOOST_TEST(loaded.diagnostics().size() <= 2U);
     BOOST_TEST(loaded.diagnostics().text().find("UTF-16") != std::string::npos, name);
+    for (const bool is_big_endian : {false, true}) {
+      const Loaded unmarked = load(utf16("{}\n", is_big_endian).substr(2), {.name = name});
+      BOOST_TEST(!unmarked);
+      BOOST_TEST(unmarked.diagnostics().text().find("UTF-16") != std::string::npos, name);
+    }
   }
 }
 

@@ -195,11 +195,20 @@ BOOST_AUTO_TEST_CASE(every_encoding_gives_the_same_result) {
       {"s.tfvars", "name = <<E\na\nE\nprot = 1\n"}};
   for (const auto& [name, text] : files) {
     for (const std::string& bytes :
-         {"\xEF\xBB\xBF" + text, utf16(text, false), utf16(text, true),
-          "\xFF\xFE" + utf16(text, false), "\xFE\xFF" + utf16(text, true)}) {
+         {"\xEF\xBB\xBF" + text, "\xFF\xFE" + utf16(text, false), "\xFE\xFF" + utf16(text, true)}) {
       BOOST_TEST(read<Service>(bytes, name.c_str(), {.ignore_unknown_keys = true}).name == "a\n");
       BOOST_TEST(problems<Service>(bytes, name.c_str()) ==
                  name + ":4: prot: unknown key; did you mean \"port\"?");
+    }
+  }
+}
+
+BOOST_AUTO_TEST_CASE(utf16_without_a_byte_order_mark_is_rejected) {
+  for (const std::string name : {"s.json", "s.tfvars"}) {
+    for (const bool is_big : {false, true}) {
+      const std::string found = problems<Service>(utf16("{}\n", is_big), name.c_str());
+      BOOST_TEST(found.starts_with(name + ":1"), found);
+      BOOST_TEST(found.find("byte order mark; save it as UTF-8") != std::string::npos, found);
     }
   }
 }

@@ -40,6 +40,8 @@ class SavedOutput {
       return "The text is empty. The command that should have written it may have failed.";
     if (text_.starts_with("PK\3\4"))
       return "This is a saved plan, not JSON. Convert it with terraform show -json.";
+    if (text_.find('\0') != std::string_view::npos)
+      return "The text has zero bytes, as UTF-16 without a byte order mark does. Save it as UTF-8.";
     if (!has_object_) {
       if (text_[text_.find_first_not_of(blank)] == '[') return {};
       return "Expected a line that starts a JSON object, but did not find one. Run the command "

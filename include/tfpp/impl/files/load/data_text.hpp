@@ -50,11 +50,12 @@ class DataText final : public DataFile {
   }
 
   bool check_encoding() {
-    const std::size_t at = text::find_invalid_utf8(text_);
+    const std::size_t at = (std::min)(text::find_invalid_utf8(text_), text_.find('\0'));
     if (at == std::string::npos) return true;
-    report_syntax(at, text_.starts_with("PK\x03\x04")
-                          ? "this is a workbook or an archive; save it as CSV in UTF-8"
-                          : "the text is not UTF-8 or UTF-16; save it as UTF-8");
+    report_syntax(
+        at, text_.starts_with("PK\x03\x04")
+                ? "this is a workbook or an archive; save it as CSV in UTF-8"
+                : "the text is not UTF-8, or UTF-16 with a byte order mark; save it as UTF-8");
     return false;
   }
 

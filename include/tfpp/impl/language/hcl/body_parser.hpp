@@ -72,9 +72,9 @@ class BodyParser final : public ExpressionReader {
     if (text.size() >= max_size)
       return tokens().add_problem(token_range(0, 0), "File too large",
                                   "a file in native syntax must be smaller than 1 GiB");
-    if (text::encoding_of(text) != text::Encoding::utf8)
+    if (text::has_utf16_mark(text) || text.substr(0, 2).find('\0') != std::string_view::npos)
       return tokens().add_problem(token_range(0, 0), "Invalid character encoding",
-                                  "this file is in UTF-16; save it as UTF-8");
+                                  "this file looks like UTF-16; save it as UTF-8");
     tokens().start(text, Lexer::Start::expression);
     const TokenStream::LineBreaks counted(tokens(), true);
     body(TokenType::end, {});

@@ -76,11 +76,8 @@ inline Conversion from_units(std::string_view bytes, CharsetKind kind) {
     return {std::move(out)};
   }
   const bool is_little = kind == utf16_little || (kind == utf16 && bytes.starts_with("\xFF\xFE"));
-  if (kind == utf16 && (is_little || bytes.starts_with("\xFE\xFF"))) bytes.remove_prefix(2);
-  // The mark selects the order, and the space keeps `as_utf8` from dropping marks of the text.
-  const std::string marked =
-      std::string(is_little ? "\xFF\xFE \0" : "\xFE\xFF\0 ", 4).append(bytes);
-  return {std::string(text::as_utf8(marked, out).substr(1))};
+  if (kind == utf16 && text::has_utf16_mark(bytes)) bytes.remove_prefix(2);
+  return {text::from_utf16(bytes, is_little)};
 }
 
 inline Conversion with_iconv(std::string_view input, const Charset& charset, bool encodes) {
