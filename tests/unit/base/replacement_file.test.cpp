@@ -248,21 +248,15 @@ BOOST_AUTO_TEST_CASE(removes_temporary_files_of_dead_processes) {
   BOOST_TEST(!fs::exists(folder.path() / locked));
 }
 
-BOOST_AUTO_TEST_CASE(a_large_directory_is_not_listed_for_each_file) {
+BOOST_AUTO_TEST_CASE(each_save_removes_its_leftovers_in_a_large_directory) {
   const ScratchDirectory folder;
   const auto path = [&](const std::string& name) { return (folder.path() / name).string(); };
   for (int i = 0; i < 400; ++i) std::ofstream(path(std::to_string(i))).flush();
-  const std::string dead = ".tf.json.999999999.0.tmp";
-  std::ofstream(path("b" + dead)).flush();
   sample().save(path("a.tf.json"));
-  // What the listing showed is removed.
-  sample().save(path("b.tf.json"));
-  BOOST_TEST(!fs::exists(path("b" + dead)));
-  // What came later has to wait for the next listing.
-  std::ofstream(path("a" + dead)).flush();
-  int saves = 0;
-  for (; saves < 100 && fs::exists(path("a" + dead)); ++saves) sample().save(path("a.tf.json"));
-  BOOST_TEST((saves > 10 && saves < 100), saves);
+  const std::string dead = path("a.tf.json.999999999.0.tmp");
+  std::ofstream(dead).flush();
+  sample().save(path("a.tf.json"));
+  BOOST_TEST(!fs::exists(dead));
 }
 
 BOOST_AUTO_TEST_SUITE_END()
