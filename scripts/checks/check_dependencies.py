@@ -16,8 +16,7 @@ from pathlib import Path
 INCLUDE = re.compile(r"^\s*#\s*include\s*<([^>]+)>", re.MULTILINE)
 LIBRARIES = {"re2": "re2", "yaml.h": "libyaml", "openssl": "openssl", "zlib.h": "zlib", "utf8proc.h": "utf8proc"}
 # The C library and POSIX, and their like on Windows.
-SYSTEM = {"dirent.h", "fcntl.h", "iconv.h", "io.h", "poll.h", "process.h", "pthread.h", "signal.h", "spawn.h", "sys",
-          "unistd.h"}
+SYSTEM = {"dirent.h", "fcntl.h", "iconv.h", "io.h", "process.h", "pthread.h", "signal.h", "spawn.h", "sys", "unistd.h"}
 FEATURES = ("functions", "terraform")
 
 

@@ -27,7 +27,7 @@ std::string read_standard_input(int& error) {
   using namespace tfpp::detail;
   std::string text;
   static const tfpp::detail::system::File input(0);
-  error = read_rest(input, text, max_stream_size, Content::text);
+  error = read_rest(input, text, max_stream_size);
   return text;
 }
 
@@ -35,9 +35,8 @@ std::string read_standard_input(int& error) {
 
 std::string read_text(const std::string& path) {
   int error = 0;
-  std::string text = path == "-"
-                         ? read_standard_input(error)
-                         : tfpp::detail::read_file(path, error, tfpp::detail::Content::text);
+  std::string text =
+      path == "-" ? read_standard_input(error) : tfpp::detail::read_file(path, error);
   if (error == 0) return text;
   throw CommandError("cannot read " + (path == "-" ? std::string("standard input") : path) + ": " +
                      tfpp::detail::read_error_text(error));

@@ -43,8 +43,13 @@ BOOST_AUTO_TEST_CASE(refuses_zeros_where_text_is_expected) {
   const ScratchDirectory folder;
   folder.write({{"main.tf", ""}});
   std::filesystem::resize_file(folder.path() / "main.tf", 1U << 20U);
-  check_every_reader_says(folder.path() / "main.tf", "zero bytes");
-  check_every_reader_says("/dev/zero", "zero bytes");
+  const std::filesystem::path zeros = folder.path() / "main.tf";
+  for (const Diagnostics& found :
+       {load_file(zeros).diagnostics(), load_plan(zeros).diagnostics, load_state(zeros).diagnostics,
+        load_schemas(zeros).diagnostics()}) {
+    BOOST_TEST_REQUIRE(found.size() == 1U);
+    BOOST_TEST(found[0].detail.find("UTF-8") != std::string::npos, found[0].detail);
+  }
   int error = 0;
   BOOST_TEST(detail::read_file(folder.path() / "main.tf", error).size() == 1U << 20U);
 }
@@ -53,13 +58,26 @@ BOOST_AUTO_TEST_CASE(stops_reading_an_endless_device) {
   int error = 0;
   BOOST_TEST(detail::read_file("/dev/zero", error).empty());
   BOOST_TEST(detail::read_error_text(error).find("256 MiB") != std::string::npos);
+  check_every_reader_says("/dev/zero", "256 MiB");
 }
 
-BOOST_AUTO_TEST_CASE(does_not_wait_forever_for_a_pipe_without_a_writer) {
+BOOST_AUTO_TEST_CASE(waits_for_a_writer_to_open_a_pipe) {
   const ScratchDirectory folder;
   const std::filesystem::path pipe = folder.path() / "main.tf";
   BOOST_TEST_REQUIRE(::mkfifo(pipe.c_str(), 0600) == 0);
-  BOOST_TEST(load_file(pipe).diagnostics().text().find("no program writes") != std::string::npos);
+  const std::jthread late([&pipe] {
+    std::this_thread::sleep_for(std::chrono::milliseconds(100));
+    std::ofstream(pipe) << "locals {}\n";
+  });
+  int error = 0;
+  BOOST_TEST(detail::read_file(pipe, error) == "locals {}\n");
+}
+
+BOOST_AUTO_TEST_CASE(does_not_open_a_pipe_in_a_directory_of_schemas) {
+  const ScratchDirectory folder;
+  BOOST_TEST_REQUIRE(::mkfifo((folder.path() / "aws.json").c_str(), 0600) == 0);
+  const std::string found = load_schemas(folder.path()).diagnostics().text();
+  BOOST_TEST(found.find("not a regular file") != std::string::npos, found);
 }
 
 BOOST_AUTO_TEST_CASE(waits_for_a_slow_writer) {

@@ -38,7 +38,7 @@ constexpr tfpp::Target latest_opentofu{tfpp::Product::opentofu};
 
 std::string text_or_nothing(const fs::path& file) {
   int error = 0;
-  return tfpp::detail::read_file(tfpp::PathText(file), error, tfpp::detail::Content::text);
+  return tfpp::detail::read_file(tfpp::PathText(file), error);
 }
 
 bool has_text(std::string_view text, std::string_view part) {

@@ -14,7 +14,7 @@ namespace tfpp::detail {
 class MappedFile {
  public:
   explicit MappedFile(const std::string& path) : mapping_(system::map(path)) {
-    if (mapping_.empty()) copy_ = read_file(path, error_, Content::text);
+    if (mapping_.empty()) copy_ = read_file(path, error_);
     if (mapping_.size() >= max_file_size) error_ = EFBIG;
   }
   MappedFile(const MappedFile&) = delete;

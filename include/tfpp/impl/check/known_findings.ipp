@@ -83,7 +83,7 @@ TFPP_INLINE std::string line_for_folder(const Diagnostic& finding) {
 TFPP_INLINE Diagnostics without_known_findings(const Diagnostics& found, const PathText& file) {
   using namespace detail;
   int error = 0;
-  const std::string listed = read_file(file, error, Content::text);
+  const std::string listed = read_file(file, error);
   if (error != 0) fail({"cannot read the known findings in ", file, ": ", read_error_text(error)});
   std::set<std::string_view> known;
   for (std::size_t at = 0, end = 0; at < listed.size(); at = end + 1) {

@@ -92,7 +92,7 @@ class FolderReader {
       if (error != 0) fail_file("read", path, error);
       if (likely->str().compare(at, piece_size, piece) != 0) {
         std::string text = likely->str().substr(0, at) + piece;
-        error = read_rest(file, text, max_file_size, Content::any);
+        error = read_rest(file, text, max_file_size);
         if (error != 0) fail_file("read", path, error);
         return FileText(std::move(text));
       }

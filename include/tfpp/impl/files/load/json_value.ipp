@@ -51,7 +51,7 @@ TFPP_INLINE JsonValue parse_json_object(std::string_view text, const std::string
 
 TFPP_INLINE JsonValue load_json_object(const std::string& path, Diagnostics& diagnostics) {
   int error = 0;
-  const std::string text = read_file(path, error, Content::text);
+  const std::string text = read_file(path, error);
   if (error == 0) return parse_json_object(text, path, diagnostics);
   diagnostics.add(diagnostic_for_path(
       {rules::unreadable_file,

@@ -132,7 +132,7 @@ TFPP_INLINE Loaded load_file(const PathText& path, LoadOptions options) {
   if (!options.syntax && detail::FileName(options.name).suffixes == nullptr)
     options.syntax = file_syntax(path);
   int error = 0;
-  std::string text = detail::read_file(path, error, detail::Content::text);
+  std::string text = detail::read_file(path, error);
   if (error == 0) return load(std::move(text), options);
   const Finding finding(rules::unreadable_file,
                         detail::joined({"The file ", path,

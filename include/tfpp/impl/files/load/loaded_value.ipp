@@ -24,7 +24,7 @@ TFPP_INLINE LoadedValue::LoadedValue(const PathText* first, const PathText* end)
   if (first == end) throw Error("load_layers needs at least one path");
   for (const PathText* path = first; path != end; ++path) {
     int error = 0;
-    std::string text = detail::read_file(*path, error, detail::Content::text);
+    std::string text = detail::read_file(*path, error);
     if (error != 0)
       detail::fail({*path, ": the file cannot be read: ", detail::read_error_text(error)});
     layers_.push_back({.name = *path, .text = std::move(text), .syntax = file_syntax(*path)});

@@ -52,9 +52,8 @@ inline Diagnostics without_secret_excerpts(const Diagnostics& diagnostics,
   for (const auto& [file, in_file] : by_file) {
     const std::string path = file.starts_with('/') ? file : joined({directory, "/", file});
     int error = 0;
-    const std::string source = system::type_of(path) == system::FileType::regular
-                                   ? read_file(path, error, Content::text)
-                                   : std::string();
+    const std::string source =
+        system::type_of(path) == system::FileType::regular ? read_file(path, error) : std::string();
     const Loaded loaded = load(source, {.name = file});
     const ExcerptScreen screen(source, file_syntax(file) == Syntax::native);
     SecretIndex index;

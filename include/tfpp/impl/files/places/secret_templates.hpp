@@ -48,7 +48,7 @@ class SecretTemplates {
     const auto [known, is_new] = marks_.try_emplace(normal(path));
     if (is_new && system::type_of(known->first) == system::FileType::regular) {
       int error = 0;
-      known->second = may_mark(read_file(known->first, error, Content::text)) || error != 0;
+      known->second = may_mark(read_file(known->first, error)) || error != 0;
     }
     return known->second;
   }

@@ -44,9 +44,6 @@ inline LoadedSchemas load_schema_file(const std::string& path, bool must_be_pack
         joined({"The file ", path, " cannot be read: ", read_error_text(file->error()), "."}),
         path);
   }
-  const std::string_view first = file->contents().substr(0, 1U << 16U);
-  if (!first.empty() && first.find_first_not_of('\0') == std::string_view::npos)
-    return schema_failure(rules::invalid_schemas, "The file starts with zero bytes.", path);
   if (!must_be_packed && !file->contents().starts_with(PackedHeader::own_magic))
     return parse_schemas(file->contents(), path);
   try {
@@ -80,6 +77,9 @@ inline LoadedSchemas load_schema_directory(const std::string& directory) {
   Schemas schemas;
   Diagnostics diagnostics;
   for (const std::string& path : paths) {
+    if (system::type_of(path) == system::FileType::other)
+      return schema_failure(rules::unreadable_file,
+                            "This is not a regular file. Move it out of the directory.", path);
     const LoadedSchemas loaded = load_schema_file(path, path.ends_with(packed_schemas_suffix));
     schemas.add(*loaded);
     diagnostics.add(loaded.diagnostics());

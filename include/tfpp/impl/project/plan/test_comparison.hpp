@@ -183,7 +183,9 @@ class TestComparison {
     if (!test.folder.empty() &&
         ModuleFolders::identity_of(test.folder) != ModuleFolders::identity_of(module_.path())) {
       system::for_each_entry(test.folder, [&](std::string_view name) {
-        if (FileName(name).is_automatic()) warn_of_values(joined({test.folder, name}), plan);
+        const std::string path = joined({test.folder, name});
+        if (FileName(name).is_automatic() && system::type_of(path) != system::FileType::other)
+          warn_of_values(path, plan);
       });
     }
     for (const TestSettings::Entry& value : test.variables) warn_of_variable(value, plan);

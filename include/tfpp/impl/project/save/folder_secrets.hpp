@@ -168,7 +168,8 @@ class FolderSecrets {
       pending_.pop_back();
       system::for_each_entry(folder, [&](std::string_view name) {
         const std::string path = joined({folder, name});
-        if (FileName(name).is_configuration()) add_file(path, *load_file(path));
+        if (FileName(name).is_configuration() && system::type_of(path) != system::FileType::other)
+          add_file(path, *load_file(path));
       });
     }
     if (undeclared_ == UndeclaredInputs::hidden) index_.hide_undeclared_inputs();
