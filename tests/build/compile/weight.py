@@ -21,8 +21,8 @@ LINES = {"tfpp": 11520, "typed": 870, "verify": 860, "check": 2150, "testing": 2
          "structs": 1600, "terraform": 4250}
 # Standard headers that no signature in the header needs.
 UNWANTED = {"tfpp": ["algorithm", "filesystem", "functional", "map", "memory", "ostream", "ranges"],
-            "check": ["algorithm", "filesystem", "memory", "ranges"],
-            "project": ["algorithm", "filesystem", "memory", "ranges"]}
+            "check": ["algorithm", "filesystem", "ranges"],
+            "project": ["algorithm", "filesystem", "ranges"]}
 # The kilobytes of code in the unoptimized object of a program in benchmarks/compile.
 COMPILED_CODE = {"quickstart": 15, "verify": 8, "unit_test": 32}
 HEADER_ONLY_CODE = {"quickstart": 378, "verify": 1830}

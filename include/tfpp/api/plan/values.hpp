@@ -7,11 +7,11 @@
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/impl/base/memo.hpp>
 #include <tfpp/impl/base/printable.hpp>
-#include <tfpp/impl/base/shared.hpp>
 
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -131,7 +131,7 @@ struct ResourceChange {
   /// In the plan of a whole project, the path of the root. Otherwise empty.
   std::string root{};
   /// @private In an offline plan, the object if it has a string that is partly known.
-  detail::Shared<EvaluatedValue> evaluated{};
+  std::shared_ptr<const EvaluatedValue> evaluated{};
   /// The provider configuration that it uses: `aws`, `aws.eu`, or `module.old.aws` for one that a
   /// module has itself. Empty if the plan does not say, as for a block that has been deleted.
   std::string provider{};
@@ -161,7 +161,7 @@ struct OutputChange {
   /// In the plan of a whole project, the path of the root. Otherwise empty.
   std::string root{};
   /// @private Like that of a `ResourceChange`.
-  detail::Shared<EvaluatedValue> evaluated{};
+  std::shared_ptr<const EvaluatedValue> evaluated{};
   /// The corresponding member of `output_changes`.
   JsonValue json{};
 };
@@ -297,7 +297,7 @@ struct Plan {  // Write ::Plan for a type of your own.
   /// The provider configurations of an offline plan. The `name` of each is its alias.
   std::vector<ResourceChange> providers{};
   /// @private What an offline plan was made from, for each root. Empty for any other plan.
-  std::vector<detail::Shared<detail::PlanOrigin>> origins{};
+  std::vector<std::shared_ptr<const detail::PlanOrigin>> origins{};
 
   /// Returns `ok`.
   explicit operator bool() const noexcept { return ok; }

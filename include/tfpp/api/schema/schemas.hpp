@@ -8,8 +8,8 @@
 #include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/alive.hpp>
 #include <tfpp/impl/base/compiler.hpp>
-#include <tfpp/impl/base/shared.hpp>
 
+#include <memory>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -26,7 +26,7 @@ namespace tfpp {
 class ProviderSchema {
  public:
   /// @private `storage` owns the image that contains `root`.
-  ProviderSchema(detail::Shared<void> storage, SchemaItem root)
+  ProviderSchema(std::shared_ptr<const void> storage, SchemaItem root)
       : storage_(std::move(storage)), root_(root), version_(root.summary()) {}
 
   /// Returns the source address, without the hostname of a default registry: `hashicorp/aws`.
@@ -60,7 +60,7 @@ class ProviderSchema {
     return detail::Access::record(root_.type());
   }
 
-  detail::Shared<void> storage_;
+  std::shared_ptr<const void> storage_;
   SchemaItem root_;
   std::string version_;
 };
@@ -135,7 +135,7 @@ class Schemas {
 namespace detail {
 
 /// Returns the schemas in an image. `root` is an object type with one item for each provider.
-Schemas schemas_in(const Shared<void>& storage, SchemaRecord root);
+Schemas schemas_in(const std::shared_ptr<const void>& storage, SchemaRecord root);
 
 Schemas schemas_in(std::vector<SchemaWord> image, SchemaWord root);
 

@@ -2,13 +2,13 @@
 #pragma once
 
 #include <tfpp/impl/base/access.hpp>
-#include <tfpp/impl/base/shared.hpp>
 #include <tfpp/type.hpp>
 #include <tfpp/value.hpp>
 
 #include <concepts>
 #include <cstdint>
 #include <initializer_list>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -86,7 +86,7 @@ class Matcher {
   ~Matcher();
 
   /// @private Wraps an implementation.
-  explicit Matcher(detail::Shared<detail::MatcherRule> rule) : rule_(std::move(rule)) {}
+  explicit Matcher(std::shared_ptr<const detail::MatcherRule> rule) : rule_(std::move(rule)) {}
 
   /// Returns why the matcher is invalid (a malformed pattern, for example), or an empty string.
   [[nodiscard]] const std::string& error() const noexcept TFPP_LIFETIMEBOUND { return error_; }
@@ -118,7 +118,7 @@ class Matcher {
     return of_value(nullptr);
   }
 
-  detail::Shared<detail::MatcherRule> rule_;
+  std::shared_ptr<const detail::MatcherRule> rule_;
   std::string error_{};
 };
 

@@ -3,7 +3,6 @@
 
 #include <tfpp/api/testing/verdict.hpp>
 #include <tfpp/impl/base/access.hpp>
-#include <tfpp/impl/base/shared.hpp>
 #include <tfpp/impl/document/model/holder.hpp>
 #include <tfpp/load_directory.hpp>
 
@@ -92,7 +91,7 @@ class Subject {
   void note(const Diagnostics& diagnostics, std::string_view name);
 
   /// Keeps alive what the subject loaded itself.
-  detail::Shared<void> storage_{};
+  std::shared_ptr<const void> storage_{};
   const Loaded* text_ = nullptr;
   const LoadedDirectory* directory_ = nullptr;
   const Document* document_ = nullptr;

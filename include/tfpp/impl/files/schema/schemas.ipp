@@ -82,7 +82,7 @@ TFPP_INLINE bool Schemas::supersedes(const ProviderSchema& a, const ProviderSche
 
 namespace detail {
 
-TFPP_INLINE Schemas schemas_in(const Shared<void>& storage, SchemaRecord root) {
+TFPP_INLINE Schemas schemas_in(const std::shared_ptr<const void>& storage, SchemaRecord root) {
   Schemas out;
   for (const SchemaItem provider : SchemaType(root).attributes()) out.add({storage, provider});
   return out;

@@ -59,7 +59,7 @@ class ChangeIndex {
     for (const StateResource& resource : plan.prior_state.resources) add_names(resource.address);
     for (const std::string& address : plan.left_out) add_names(address);
     for (const std::string& address : plan.mocked_modules) add_names(address);
-    for (const Shared<PlanOrigin>& origin : plan.origins)
+    for (const std::shared_ptr<const PlanOrigin>& origin : plan.origins)
       for (const auto& gap : origin->gaps)
         for (const ResourceChange& one : gap.second.objects)
           if (!one.is_data) names_.add(one.type, one.name);

@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <map>
+#include <memory>
 #include <set>
 #include <string>
 #include <string_view>
@@ -152,7 +153,7 @@ class ChangedObject {
     }
   }
 
-  void read_texts(ValueRef node, const Shared<EvaluatedValue>& evaluated) {
+  void read_texts(ValueRef node, const std::shared_ptr<const EvaluatedValue>& evaluated) {
     if (evaluated != nullptr) mark_texts(marks_, node, *evaluated);
   }
 

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -19,7 +20,7 @@ namespace tfpp::detail {
 
 /// Returns where the block of an object is, as in `" (main.tf:12)"`, or an empty string.
 inline std::string place_of_block(const Plan& plan, const ResourceChange& object) {
-  for (const Shared<PlanOrigin>& origin : plan.origins) {
+  for (const std::shared_ptr<const PlanOrigin>& origin : plan.origins) {
     const auto module = origin->modules.find(object.module_address);
     if (module == origin->modules.end() || (!object.root.empty() && object.root != origin->root))
       continue;

@@ -13,6 +13,7 @@
 #include <cstddef>
 #include <deque>
 #include <initializer_list>
+#include <memory>
 #include <set>
 #include <string>
 #include <tuple>
@@ -47,7 +48,7 @@ using ObjectTest = FunctionRef<bool(const ResourceChange&)>;
 /// `matters`.
 inline bool may_hold(const Plan& plan, std::string_view address, ObjectTest matters) {
   bool is_examined = false;
-  for (const Shared<PlanOrigin>& origin : plan.origins) {
+  for (const std::shared_ptr<const PlanOrigin>& origin : plan.origins) {
     const auto gap = origin->gaps.find(address);
     if (gap == origin->gaps.end()) continue;
     if (!gap->second.is_whole || std::ranges::any_of(gap->second.objects, matters)) return true;

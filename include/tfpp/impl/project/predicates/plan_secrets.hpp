@@ -68,7 +68,7 @@ class PlanSecrets {
       keep(output.before);
       keep(output.after);
     }
-    for (const Shared<PlanOrigin>& origin : plan.origins) {
+    for (const std::shared_ptr<const PlanOrigin>& origin : plan.origins) {
       written_.push_back(recall<Written>(origin->memo, Stamp(), *origin));
       no_nodes_.filters.push_back(&written_.back()->texts);
     }

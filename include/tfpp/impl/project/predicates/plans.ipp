@@ -9,6 +9,7 @@
 
 #include <cstddef>
 #include <initializer_list>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -82,7 +83,7 @@ TFPP_INLINE std::size_t exempt(Plan& plan, std::string_view pattern) {
   // The pattern may be right for an object whose key is not known.
   const detail::AddressPattern blocks(detail::block_address_of(std::string(pattern)));
   std::size_t possible = 0;
-  for (const detail::Shared<detail::PlanOrigin>& origin : plan.origins)
+  for (const std::shared_ptr<const detail::PlanOrigin>& origin : plan.origins)
     for (const std::string& address : plan.left_out)
       if (const auto gap = origin->gaps.find(address); gap != origin->gaps.end())
         for (const ResourceChange& one : gap->second.objects)
