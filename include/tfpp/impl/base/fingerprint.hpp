@@ -7,12 +7,20 @@
 
 namespace tfpp::detail {
 
-/// The 64-bit FNV-1a hash of text that comes in pieces. It is stored in files, so it must never
-/// change. It detects edits, not forgeries.
+inline constexpr std::uint64_t fnv_basis = 0xCBF29CE484222325U;
+inline constexpr std::uint64_t fnv_prime = 0x100000001B3U;
+
+/// Continues a 64-bit FNV-1a hash with `text`. Fingerprints are stored, so it must never change.
+constexpr std::uint64_t fnv1a(std::string_view text, std::uint64_t hash = fnv_basis) noexcept {
+  for (const char c : text) hash = (hash ^ static_cast<unsigned char>(c)) * fnv_prime;
+  return hash;
+}
+
+/// The hash of text that comes in pieces. It detects edits, not forgeries.
 class Fingerprint {
  public:
   Fingerprint& add(std::string_view text) noexcept {
-    for (const char c : text) hash_ = (hash_ ^ static_cast<unsigned char>(c)) * 0x100000001B3U;
+    hash_ = fnv1a(text, hash_);
     return *this;
   }
 
@@ -25,7 +33,7 @@ class Fingerprint {
   }
 
  private:
-  std::uint64_t hash_ = 0xCBF29CE484222325U;
+  std::uint64_t hash_ = fnv_basis;
 };
 
 inline std::string fingerprint(std::string_view text) { return Fingerprint().add(text).text(); }

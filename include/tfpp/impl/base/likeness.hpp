@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/alignment.hpp>
+#include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 
@@ -62,11 +63,8 @@ class WordHashes {
     return false;
   }
 
-  /// FNV-1a.
   static std::uint64_t hashed(std::uint64_t before, std::string_view text) noexcept {
-    std::uint64_t hash = 31 * before + 0xCBF29CE484222325U;
-    for (const char c : text) hash = (hash ^ static_cast<unsigned char>(c)) * 0x100000001B3U;
-    return hash;
+    return fnv1a(text, 31 * before + fnv_basis);
   }
 
   std::string_view ignored_{};

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/api/expr/compare.hpp>
+#include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/base/inline.hpp>
 
 #include <cstddef>
@@ -119,13 +120,10 @@ TFPP_INLINE bool same(const Expr& a, const Expr& b) {
 }
 
 TFPP_INLINE std::size_t hash(const Expr& e) {
-  std::uint64_t hash = 0xCBF29CE484222325U;
-  const auto mix = [&](std::uint64_t value) {
-    hash ^= value;
-    hash *= 0x100000001B3U;
-  };
+  std::uint64_t hash = detail::fnv_basis;
+  const auto mix = [&](std::uint64_t value) { hash = (hash ^ value) * detail::fnv_prime; };
   const auto mix_text = [&](std::string_view text) {
-    for (const char c : text) mix(static_cast<unsigned char>(c));
+    hash = detail::fnv1a(text, hash);
     mix(0x100U);
   };
   const SyntaxTree tree = syntax(e);

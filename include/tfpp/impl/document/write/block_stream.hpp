@@ -3,6 +3,7 @@
 
 #include <tfpp/document.hpp>
 #include <tfpp/impl/base/exchange.hpp>
+#include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/write/json_writer.hpp>
 #include <tfpp/impl/document/write/key_of_block.hpp>
@@ -36,8 +37,7 @@ class NameHashes {
  private:
   /// Never returns 0, which marks an empty slot.
   static std::uint64_t hash_of(std::string_view name) noexcept {
-    std::uint64_t hash = 0xCBF29CE484222325U;
-    for (const char c : name) hash = (hash ^ static_cast<unsigned char>(c)) * 0x100000001B3U;
+    std::uint64_t hash = fnv1a(name);
     hash ^= hash >> 32U;
     hash *= 0x9E3779B97F4A7C15U;
     hash ^= hash >> 29U;

@@ -105,7 +105,7 @@ class ReportedExpression {
   [[nodiscard]] ReportedValue as_a_whole(const SyntaxNode& node) const {
     std::string form;
     CanonicalForm<>::append(form, node);
-    ReportedValue value{.hash = hash_of_bytes(form), .hcl = printed(node)};
+    ReportedValue value{.hash = fnv1a(form), .hcl = printed(node)};
     if (is_text(node)) {
       value.kind = Kind::text;
       SyntaxPrinter(value.text, tree_).print_template(node);

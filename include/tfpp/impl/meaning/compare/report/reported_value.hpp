@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/base/text/lines.hpp>
 #include <tfpp/impl/language/credentials/secret_text.hpp>
 
@@ -128,24 +129,17 @@ struct ReportedValue {
   }
 };
 
-/// FNV-1a.
-inline std::uint64_t hash_of_bytes(std::string_view bytes) noexcept {
-  std::uint64_t hash = 0xCBF29CE484222325U;
-  for (const char c : bytes) hash = (hash ^ static_cast<unsigned char>(c)) * 0x100000001B3U;
-  return hash;
-}
-
 /// Sets the hash of a value from its `text` and its parts. The order of members does not count.
 inline void hash_parts(ReportedValue& value) noexcept {
   const auto mixed = [](std::uint64_t a, std::uint64_t b) {
     const std::uint64_t product = (a * 31 + b) * 0x9E3779B97F4A7C15U;
     return product ^ (product >> 29U);
   };
-  value.hash = mixed(hash_of_bytes(value.text),
+  value.hash = mixed(fnv1a(value.text),
                      2 * static_cast<std::uint64_t>(value.kind) + (value.expands ? 1 : 0));
   for (const ReportedValue& part : value.parts) {
     if (value.kind == ReportedValue::Kind::object) {
-      value.hash += mixed(hash_of_bytes(part.key), part.hash);
+      value.hash += mixed(fnv1a(part.key), part.hash);
     } else {
       value.hash = mixed(value.hash, part.hash);
     }
@@ -154,7 +148,7 @@ inline void hash_parts(ReportedValue& value) noexcept {
 
 /// Returns a value that is printed as it is.
 inline ReportedValue reported_word(std::string_view word) {
-  return {.hash = hash_of_bytes(word), .hcl = std::string(word)};
+  return {.hash = fnv1a(word), .hcl = std::string(word)};
 }
 
 }  // namespace tfpp::detail
