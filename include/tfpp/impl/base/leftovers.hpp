@@ -6,6 +6,7 @@
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/system.hpp>
 
+#include <charconv>
 #include <cstddef>
 #include <string>
 #include <string_view>
@@ -24,10 +25,8 @@ inline std::string_view temporary_stem(std::string_view name) noexcept {
 inline long take_last_number(std::string_view& name) noexcept {
   const std::size_t dot = name.find_last_not_of("0123456789");
   if (dot == std::string_view::npos || name[dot] != '.') return -1;
-  const std::string_view digits = name.substr(dot + 1);
-  if (digits.empty() || digits.size() > 9) return -1;
-  long number = 0;
-  for (const char digit : digits) number = number * 10 + (digit - '0');
+  int number = -1;
+  std::from_chars(name.data() + dot + 1, name.data() + name.size(), number);
   name = name.substr(0, dot);
   return number;
 }

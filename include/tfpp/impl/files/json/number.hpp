@@ -4,10 +4,12 @@
 #include <tfpp/api/text/number.hpp>
 
 #include <bit>
+#include <charconv>
 #include <cstddef>
 #include <cstdint>
 #include <limits>
 #include <string_view>
+#include <system_error>
 
 /// Validates JSON numbers by Terraform's rules.
 namespace tfpp::detail {
@@ -23,13 +25,9 @@ inline NumberError check_json_number(std::string_view word) noexcept {
   std::string_view digits = word.substr(e + 1);
   const bool negative = digits.front() == '-';
   if (negative || digits.front() == '+') digits.remove_prefix(1);
-  std::uint64_t exponent = 0;
-  constexpr std::uint64_t limit = (std::numeric_limits<std::int64_t>::max)();
-  for (const char c : digits) {
-    const auto digit = static_cast<std::uint64_t>(c - '0');
-    if (exponent > (limit - digit) / 10) return NumberError::exponent;
-    exponent = exponent * 10 + digit;
-  }
+  std::int64_t exponent = 0;
+  if (std::from_chars(digits.data(), digits.data() + digits.size(), exponent).ec != std::errc())
+    return NumberError::exponent;
   // Estimate the binary exponent of the digits, read as an integer.
   double bits = 0;
   double scale = 0;

@@ -6,9 +6,12 @@
 #include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/files/schema/provider_source.hpp>
 
+#include <charconv>
 #include <cstddef>
+#include <cstdint>
 #include <string>
 #include <string_view>
+#include <system_error>
 #include <vector>
 
 namespace tfpp::detail {
@@ -26,12 +29,10 @@ TFPP_INLINE bool is_provider_part(std::string_view text) {
 TFPP_INLINE bool is_registry_host(std::string_view text) noexcept {
   if (!is_ascii(text)) return true;
   if (const std::size_t colon = text.find(':'); colon != std::string_view::npos) {
-    unsigned port = 0;
-    for (const char c : text.substr(colon + 1)) {
-      if (c < '0' || c > '9' || port > 65535) return false;
-      port = port * 10 + static_cast<unsigned>(c - '0');
-    }
-    if (colon + 1 == text.size() || port > 65535) return false;
+    std::uint16_t port = 0;
+    const char* const end = text.data() + text.size();
+    const auto [stop, error] = std::from_chars(text.data() + colon + 1, end, port);
+    if (error != std::errc() || stop != end) return false;
     text = text.substr(0, colon);
   }
   char before = '.';

@@ -108,7 +108,7 @@ TFPP_INLINE Numbers::Result Numbers::from_result(BigNumber number) {
   DecimalDigits shortest = library.shortest_digits(number);
   if (shortest.size() <= SmallNumber::max_digits) {
     std::int64_t mantissa = 0;
-    for (const char digit : shortest.digits) mantissa = mantissa * 10 + (digit - '0');
+    std::from_chars(shortest.digits.data(), shortest.digits.data() + shortest.size(), mantissa);
     const SmallNumber::Result compact =
         SmallNumber::make(number.is_negative ? -mantissa : mantissa,
                           shortest.point - shortest.size(), number.precision);

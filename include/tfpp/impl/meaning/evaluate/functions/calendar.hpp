@@ -1,67 +1,74 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/error.hpp>
+
+#include <charconv>
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 
 /// Reads timestamps and durations, and converts between dates and seconds.
 /// @see https://www.rfc-editor.org/rfc/rfc3339#section-5.6
 namespace tfpp::detail::functions::calendar {
 
-inline constexpr std::int64_t seconds_per_day = 86'400;
-inline constexpr std::int64_t nanoseconds_per_second = 1'000'000'000;
-
-/// Divides, rounding toward negative infinity. The divisor is positive.
-constexpr std::int64_t floor_divide(std::int64_t value, std::int64_t divisor) {
-  return value / divisor - (value % divisor < 0 ? 1 : 0);
+inline std::string padded(std::int64_t value, std::size_t width) {
+  std::string digits = std::to_string(value < 0 ? -value : value);
+  if (digits.size() < width) digits.insert(0, width - digits.size(), '0');
+  return value < 0 ? '-' + digits : digits;
 }
 
-/// Returns the days from the start of year 0 to the start of a month, which may be 13.
-constexpr std::int64_t days_before(std::int64_t year, std::int64_t month) {
-  constexpr std::int64_t in_year[] = {0, 31, 59, 90, 120, 151, 181, 212, 243, 273, 304, 334, 365};
-  // The last year whose February is over.
-  const std::int64_t passed = month > 2 ? year : year - 1;
-  const std::int64_t leap_days =
-      1 + floor_divide(passed, 4) - floor_divide(passed, 100) + floor_divide(passed, 400);
-  return 365 * year + leap_days + in_year[month - 1];
+/// Formats a run of `count` letters `Z`.
+inline std::string zone_text(std::int64_t offset, std::size_t count) {
+  if (count == 2 || count > 5) return {};
+  if (offset == 0 && count <= 3) return count == 1 ? "Z" : "UTC";
+  const std::int64_t minutes = offset < 0 ? -offset : offset;
+  return joined({offset < 0 ? "-" : "+", padded(minutes / 60, 2),
+                 count == 1 || count == 5 ? ":" : "", padded(minutes % 60, 2)});
 }
 
 /// A point in time, as the clock of its time zone shows it.
 struct Timestamp {
-  std::int64_t year = 0;
-  std::int64_t month = 1;
-  std::int64_t day = 1;
-  std::int64_t hour = 0;
-  std::int64_t minute = 0;
-  std::int64_t second = 0;
-  std::int64_t nanosecond = 0;
+  int year = 0;
+  int month = 1;
+  int day = 1;
+  int hour = 0;
+  int minute = 0;
+  int second = 0;
+  int nanosecond = 0;
   /// Minutes east of UTC.
-  std::int64_t offset = 0;
+  int offset = 0;
 
-  /// Returns the days since the start of year 0.
-  [[nodiscard]] constexpr std::int64_t days() const { return days_before(year, month) + day - 1; }
-  /// Returns the seconds since the start of year 0 in UTC.
-  [[nodiscard]] constexpr std::int64_t seconds() const {
-    return days() * seconds_per_day + (hour * 60 + minute - offset) * 60 + second;
+  [[nodiscard]] std::chrono::year_month_day date() const {
+    return std::chrono::year(year) / month / day;
+  }
+  /// Returns the time in UTC, without its fraction of a second.
+  [[nodiscard]] std::chrono::sys_seconds utc() const {
+    return std::chrono::sys_days(date()) +
+           std::chrono::seconds((hour * 60 + minute - offset) * 60 + second);
   }
 
   /// Returns a later time in the same zone, without its fraction of a second.
-  [[nodiscard]] constexpr Timestamp after(std::int64_t nanoseconds) const {
-    const std::int64_t carried =
-        floor_divide(nanosecond + nanoseconds % nanoseconds_per_second, nanoseconds_per_second);
-    const std::int64_t local =
-        seconds() + offset * 60 + nanoseconds / nanoseconds_per_second + carried;
-    const std::int64_t all_days = floor_divide(local, seconds_per_day);
-    const std::int64_t clock = local - all_days * seconds_per_day;
-    // 400 years have 146,097 days. The estimate is never too late.
-    std::int64_t y = floor_divide(all_days * 400, 146'097) - 1;
-    while (days_before(y + 1, 1) <= all_days) ++y;
-    std::int64_t m = 1;
-    while (days_before(y, m + 1) <= all_days) ++m;
-    return {y, m,     all_days - days_before(y, m) + 1, clock / 3600, clock / 60 % 60, clock % 60,
-            0, offset};
+  [[nodiscard]] Timestamp after(std::int64_t duration) const {
+    using namespace std::chrono;
+    // The sum of all nanoseconds could overflow.
+    const sys_seconds local = utc() + minutes(offset) + seconds(duration / std::nano::den) +
+                              floor<seconds>(nanoseconds(nanosecond + duration % std::nano::den));
+    const year_month_day then(floor<days>(local));
+    const auto clock = static_cast<int>((local - floor<days>(local)).count());
+    const auto number = [](auto part) { return static_cast<int>(static_cast<unsigned>(part)); };
+    const Timestamp t{static_cast<int>(then.year()), number(then.month()), number(then.day())};
+    return {t.year, t.month, t.day, clock / 3600, clock / 60 % 60, clock % 60, 0, offset};
+  }
+
+  /// Returns the time in the format of RFC 3339, without its fraction of a second.
+  [[nodiscard]] std::string text() const {
+    return joined({padded(year, 4), "-", padded(month, 2), "-", padded(day, 2), "T",
+                   padded(hour, 2), ":", padded(minute, 2), ":", padded(second, 2),
+                   zone_text(offset, 1)});
   }
 };
 
@@ -80,44 +87,52 @@ constexpr bool take(std::string_view& text, char c) {
 }
 
 /// Removes a number from `text`. Returns false if its size or value is out of range.
-constexpr bool take_field(std::string_view& text, std::int64_t& field, std::int64_t most,
-                          std::size_t min_size = 2, std::size_t max_size = 2) {
+inline bool take_field(std::string_view& text, int& field, int most, std::size_t min_size = 2,
+                       std::size_t max_size = 2) {
   const std::string_view digits = take_digits(text);
-  if (digits.size() < min_size || digits.size() > max_size) return false;
-  field = 0;
-  for (const char c : digits) field = field * 10 + (c - '0');
-  return field <= most;
+  std::from_chars(digits.data(), digits.data() + digits.size(), field);
+  return digits.size() >= min_size && digits.size() <= max_size && field <= most;
+}
+
+/// Removes a date such as `2024-01-31`. The month and the day need `min_size` digits.
+inline bool take_date(std::string_view& text, Timestamp& t, std::size_t min_size) {
+  return take_field(text, t.year, 9999, 4, 4) && take(text, '-') &&
+         take_field(text, t.month, 12, min_size) && take(text, '-') &&
+         take_field(text, t.day, 31, min_size) && t.date().ok();
 }
 
 /// `timecmp` is lenient: it allows an hour of one digit, a decimal comma, and offsets up to 24:60.
 enum class Strictness : std::uint8_t { strict, lenient };
 
-constexpr std::optional<Timestamp> parse_timestamp(std::string_view text, Strictness strictness) {
+/// Reads the zone, such as `Z` or `-05:00`, which must be all of `text`.
+inline bool read_zone(std::string_view text, Timestamp& t, Strictness strictness) {
+  if (text == "Z") return true;
+  const bool is_lenient = strictness == Strictness::lenient;
+  const bool is_west = take(text, '-');
+  int hours = 0;
+  int minutes = 0;
+  const bool has_offset = (is_west || take(text, '+')) &&
+                          take_field(text, hours, is_lenient ? 24 : 23) && take(text, ':') &&
+                          take_field(text, minutes, is_lenient ? 60 : 59) && text.empty();
+  if (has_offset) t.offset = (is_west ? -1 : 1) * (hours * 60 + minutes);
+  return has_offset;
+}
+
+inline std::optional<Timestamp> parse_timestamp(std::string_view text, Strictness strictness) {
   const bool is_lenient = strictness == Strictness::lenient;
   Timestamp t;
-  const bool has_fields =
-      take_field(text, t.year, 9999, 4, 4) && take(text, '-') && take_field(text, t.month, 12) &&
-      take(text, '-') && take_field(text, t.day, 31) && take(text, 'T') &&
-      take_field(text, t.hour, 23, is_lenient ? 1 : 2) && take(text, ':') &&
-      take_field(text, t.minute, 59) && take(text, ':') && take_field(text, t.second, 59);
-  if (!has_fields || t.month == 0 || t.day == 0 || t.days() >= days_before(t.year, t.month + 1))
-    return std::nullopt;
+  const bool has_fields = take_date(text, t, 2) && take(text, 'T') &&
+                          take_field(text, t.hour, 23, is_lenient ? 1 : 2) && take(text, ':') &&
+                          take_field(text, t.minute, 59) && take(text, ':') &&
+                          take_field(text, t.second, 59);
+  if (!has_fields) return std::nullopt;
   if (take(text, '.') || (is_lenient && take(text, ','))) {
     const std::string_view digits = take_digits(text);
     if (digits.empty()) return std::nullopt;
     for (std::size_t i = 0; i < 9; ++i)
       t.nanosecond = t.nanosecond * 10 + (i < digits.size() ? digits[i] - '0' : 0);
   }
-  if (text == "Z") return t;
-  const bool is_west = take(text, '-');
-  std::int64_t hours = 0;
-  std::int64_t minutes = 0;
-  const bool has_offset = (is_west || take(text, '+')) &&
-                          take_field(text, hours, is_lenient ? 24 : 23) && take(text, ':') &&
-                          take_field(text, minutes, is_lenient ? 60 : 59) && text.empty();
-  if (!has_offset) return std::nullopt;
-  t.offset = (is_west ? -1 : 1) * (hours * 60 + minutes);
-  return t;
+  return read_zone(text, t, strictness) ? std::optional(t) : std::nullopt;
 }
 
 /// The magnitude of the most negative duration, in nanoseconds.

@@ -7,6 +7,7 @@
 #include <tfpp/impl/meaning/evaluate/linked/unicode.hpp>
 
 #include <algorithm>
+#include <charconv>
 #include <cstddef>
 #include <string>
 #include <string_view>
@@ -135,7 +136,7 @@ class Replacement {
                            name.size() < 10 && (name.size() == 1 || name.front() != '0');
     if (is_number) {
       std::size_t number = 0;
-      for (const char digit : name) number = number * 10 + static_cast<std::size_t>(digit - '0');
+      std::from_chars(name.data(), name.data() + name.size(), number);
       return number < parts.size() ? parts[number] : std::string_view();
     }
     for (std::size_t i = 1; i < parts.size(); ++i)

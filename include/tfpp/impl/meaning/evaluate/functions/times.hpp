@@ -5,6 +5,7 @@
 #include <tfpp/impl/meaning/evaluate/functions/calendar.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/call.hpp>
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -16,29 +17,13 @@ namespace tfpp::detail::functions {
 
 namespace calendar {
 
-inline std::string padded(std::int64_t value, std::size_t width) {
-  std::string digits = std::to_string(value < 0 ? -value : value);
-  if (digits.size() < width) digits.insert(0, width - digits.size(), '0');
-  return value < 0 ? '-' + digits : digits;
-}
-
-/// Formats a run of `count` letters `Z`.
-inline std::string zone_text(std::int64_t offset, std::size_t count) {
-  if (count == 2 || count > 5) return {};
-  if (offset == 0 && count <= 3) return count == 1 ? "Z" : "UTC";
-  const std::int64_t minutes = offset < 0 ? -offset : offset;
-  return joined({offset < 0 ? "-" : "+", padded(minutes / 60, 2),
-                 count == 1 || count == 5 ? ":" : "", padded(minutes % 60, 2)});
-}
-
 /// Formats a run of `count` equal letters. The result is empty if that is not a placeholder.
 inline std::string field_text(const Timestamp& t, char letter, std::size_t count) {
   static constexpr std::string_view months[] = {"January",   "February", "March",    "April",
                                                 "May",       "June",     "July",     "August",
                                                 "September", "October",  "November", "December"};
-  // Year 0 starts on a Saturday.
-  static constexpr std::string_view weekdays[] = {"Saturday",  "Sunday",   "Monday", "Tuesday",
-                                                  "Wednesday", "Thursday", "Friday"};
+  static constexpr std::string_view weekdays[] = {"Sunday",   "Monday", "Tuesday", "Wednesday",
+                                                  "Thursday", "Friday", "Saturday"};
   const auto number = [&](std::int64_t value) { return count <= 2 ? padded(value, count) : ""; };
   const auto name = [&](std::string_view full) {
     return std::string(count == 4 ? full : full.substr(0, count == 3 ? 3 : 0));
@@ -52,7 +37,7 @@ inline std::string field_text(const Timestamp& t, char letter, std::size_t count
     case 'D':
       return number(t.day);
     case 'E':
-      return name(weekdays[t.days() % 7]);
+      return name(weekdays[std::chrono::weekday(t.date()).c_encoding()]);
     case 'h':
       return number(t.hour);
     case 'H':
@@ -144,7 +129,7 @@ inline CallResult add_duration(const FunctionCall& call) {
   const std::optional<Timestamp> t = parse_timestamp(call[0].as_string(), Strictness::strict);
   if (!t) return fail_timestamp(call, call[0], CallProblem::no_argument);
   const std::optional<std::int64_t> duration = parse_duration(call[1].as_string());
-  if (duration) return formatted(call, t->after(*duration), "YYYY-MM-DD'T'hh:mm:ssZ");
+  if (duration) return known_string(t->after(*duration).text());
   return fail(
       joined({"expected a duration such as 1h30m, of at most 292 years and with the units "
               "h, m, s, ms, us or ns, but found ",
@@ -157,7 +142,7 @@ inline CallResult compare_times(const FunctionCall& call) {
   if (!a) return fail_timestamp(call, call[0], 0);
   const std::optional<Timestamp> b = parse_timestamp(call[1].as_string(), Strictness::lenient);
   if (!b) return fail_timestamp(call, call[1], 1);
-  std::int64_t difference = a->seconds() - b->seconds();
+  std::int64_t difference = (a->utc() - b->utc()).count();
   if (difference == 0) difference = a->nanosecond - b->nanosecond;
   const std::int32_t order = (difference > 0 ? 1 : 0) - (difference < 0 ? 1 : 0);
   return known(EvaluatedValue::number(EvaluatedNumber(order)));

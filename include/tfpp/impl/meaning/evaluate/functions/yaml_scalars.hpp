@@ -119,7 +119,7 @@ inline CallResult resolve(const YamlEvent& scalar) {
   if (tag == "null") return known(EvaluatedValue::null());
   if (tag == "bool") return fail("expected true or false");
   if (tag == "int" || tag == "float") return tagged_number(word);
-  if (const std::optional<std::string> time = YamlTimestamp::read(word)) return known_string(*time);
+  if (const std::optional<std::string> time = yaml_timestamp(word)) return known_string(*time);
   return tag.empty() ? known_string(word) : fail("expected a timestamp");
 }
 
