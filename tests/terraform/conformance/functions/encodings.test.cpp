@@ -77,8 +77,8 @@ BOOST_AUTO_TEST_CASE(encoding_functions_agree_with_terraform, *random_test()) {
       string_calls("base64decode", random_base64),
       string_calls("urlencode", encodable_text),
       string_calls("filebase64", [](Random& random) { return random.pick(paths); }),
-      // Only short texts without repetition are known.
-      string_calls("base64gzip", short_text, 10),
+      // The result is always unknown, so this compares only types, marks and errors.
+      string_calls("base64gzip", short_text, 100),
       // iconv and Go have different tables for some character sets.
       {"textencodebase64", text_to_encode, 8},
       {"textdecodebase64", text_to_decode, 8}};

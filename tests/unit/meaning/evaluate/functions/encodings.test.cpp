@@ -52,7 +52,6 @@ BOOST_AUTO_TEST_CASE(unicode_and_ascii_need_no_library) {
               {R"(textencodebase64("日", "Big5"))", "unknown(string)"},
               {R"(textencodebase64("a", "latİn1"))", "unknown(string)"}});
   test_lacking({{R"(textencodebase64("é", "windows-1252"))", "textencodebase64"},
-                {R"(base64gzip("a"))", "base64gzip"},
                 {R"(base64gunzip(""))", "base64gunzip"}});
 }
 
@@ -65,14 +64,10 @@ BOOST_AUTO_TEST_CASE(other_character_sets_use_iconv, *needs_linked_libraries()) 
               {R"(textencodebase64("€", "GBK"))", "unknown(string)"}});
 }
 
-BOOST_AUTO_TEST_CASE(base64gzip_is_known_only_for_short_texts, *needs_linked_libraries()) {
-  test_texts("base64gzip(x)", {{"test", R"("H4sIAAAAAAAA/ypJLS4BAAAA//8BAAD//wx+f9gEAAAA")"},
-                               {"", R"("H4sIAAAAAAAA/wAAAP//AQAA//8AAAAAAAAAAA==")"},
-                               {"testtest", "unknown(string)"},
-                               {"the quick brown fox jumps over a lazy dog", "unknown(string)"},
+BOOST_AUTO_TEST_CASE(base64gzip_is_always_unknown) {
+  test_texts("base64gzip(x)", {{"test", "unknown(string)"},
+                               {"", "unknown(string)"},
                                {repeated("a", 100), "unknown(string)"}});
-  const tfpp::grammar::Target newer{tfpp::grammar::Product::terraform, {1, 16}};
-  BOOST_TEST(result_with("base64gzip(x)", "test", newer) == "unknown(string)");
 }
 
 BOOST_AUTO_TEST_CASE(base64gunzip_reads_all_members_up_to_a_limit, *needs_linked_libraries()) {

@@ -17,6 +17,7 @@
 #include <utility>
 
 /// The functions that encode bytes and text.
+/// `base64gzip` has no body, because Go's compressor and zlib write different bytes.
 namespace tfpp::detail::functions {
 
 inline CallResult base64encode(const FunctionCall& call) {
@@ -37,14 +38,6 @@ inline CallResult base64decode(const FunctionCall& call) {
 inline CallResult filebase64(const FunctionCall& call) {
   if (std::optional<CallResult> result = unless_readable(call, 0)) return std::move(*result);
   return known_string(text::to_base64(*call.file.content));
-}
-
-/// Known only for short texts. For others, Go's compressor and zlib write different bytes.
-inline CallResult base64gzip(const FunctionCall& call) {
-  if (coding::is_target_uncompared(call) || !call.budget().spend(96)) return {};
-  if (linked<CompressionLibrary> == nullptr) return without_library();
-  const std::optional<std::string> packed = linked<CompressionLibrary>->gzip(call[0].as_string());
-  return packed ? coding::paid_string(call, text::to_base64(*packed)) : CallResult();
 }
 
 inline CallResult base64gunzip(const FunctionCall& call) {
@@ -96,7 +89,6 @@ inline constexpr NamedBehavior encodings_family[] = {
     {"base64decode", {.compute = base64decode}},
     {"base64encode", {.compute = base64encode}},
     {"base64gunzip", {.compute = base64gunzip}},
-    {"base64gzip", {.compute = base64gzip}},
     {"filebase64", {.compute = filebase64}},
     {"textdecodebase64", {.compute = textdecodebase64}},
     {"textencodebase64", {.compute = textencodebase64}},

@@ -5,7 +5,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <string_view>
 
@@ -19,9 +18,6 @@ class CompressionLibrary {
     Status status = Status::unsure;
     std::string bytes{};
   };
-
-  /// Returns the bytes that Terraform's compressor writes, or nothing if zlib's may differ.
-  [[nodiscard]] virtual std::optional<std::string> gzip(std::string_view bytes) const = 0;
 
   /// Decompresses one or more members. A result longer than `max_size` is `unsure`.
   [[nodiscard]] virtual Unpacked gunzip(std::string_view packed, std::size_t max_size) const = 0;
