@@ -55,15 +55,15 @@ BOOST_AUTO_TEST_CASE(rsadecrypt_agrees_with_terraform, *random_test()) {
   const std::string usual = ThrowawayKey::pem("RSA PRIVATE KEY", key.pkcs1());
   const std::vector<std::string> valid = {usual, "a note\n" + usual + "more",
                                           usual.substr(0, usual.size() - 1),
-                                          ThrowawayKey::pem("PRIVATE KEY", key.pkcs8()),
-                                          ThrowawayKey::pem("OPENSSH PRIVATE KEY", key.openssh())};
+                                          ThrowawayKey::pem("PRIVATE KEY", key.pkcs8())};
   const std::vector<std::string> invalid = {
-      " " + usual,
+      " " + usual, ThrowawayKey::pem("RSA PRIVATE KEY", ThrowawayKey().pkcs1())};
+  const std::vector<std::string> unread = {
+      ThrowawayKey::pem("OPENSSH PRIVATE KEY", key.openssh()),
       usual.substr(0, 200),
       std::string(usual).insert(usual.find('\n'), "\nProc-Type: 4,ENCRYPTED\nDEK-Info: x\n"),
       ThrowawayKey::pem("RSA PRIVATE KEY", key.pkcs8()),
       ThrowawayKey::pem("RSA PRIVATE KEY", key.pkcs1().substr(0, 99)),
-      ThrowawayKey::pem("RSA PRIVATE KEY", ThrowawayKey().pkcs1()),
       ThrowawayKey::pem("ENCRYPTED PRIVATE KEY", key.pkcs8()),
       ThrowawayKey::pem("OPENSSH PRIVATE KEY", key.openssh("\2")),
       ThrowawayKey::pem("OPENSSH PRIVATE KEY", key.pkcs1())};
@@ -74,8 +74,14 @@ BOOST_AUTO_TEST_CASE(rsadecrypt_agrees_with_terraform, *random_test()) {
                      {native_string(damaged(random, ciphertext, pieces)),
                       native_string(random.pick(random.between(0, 2) == 0 ? invalid : valid))});
   };
+  const auto with_unread_key = [&](Random& random) {
+    return native_string(key.encrypted("a")) + ", " +
+           native_string(random.pick(random.between(0, 2) == 0 ? valid : unread));
+  };
   // Versions of Go differ on a ciphertext that is too long but starts with zero bytes.
   test_random_calls({{"rsadecrypt", arguments, 1}});
+  // Such keys give an unknown result, which is never wrong.
+  test_random_calls({{"rsadecrypt", with_unread_key, 100}});
 }
 #endif
 

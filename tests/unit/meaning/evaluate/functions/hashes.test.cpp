@@ -57,7 +57,7 @@ BOOST_AUTO_TEST_CASE(uuidv5_reads_each_spelling_of_a_namespace, *needs_linked_li
 }
 
 #if TFPP_TEST_HAS_FUNCTIONS
-BOOST_AUTO_TEST_CASE(rsadecrypt_reads_unencrypted_keys_in_three_formats) {
+BOOST_AUTO_TEST_CASE(rsadecrypt_reads_unencrypted_keys_in_pkcs1_and_pkcs8) {
   const ThrowawayKey key;
   const auto pem = ThrowawayKey::pem;
   const std::string usual = pem("RSA PRIVATE KEY", key.pkcs1());
@@ -68,18 +68,21 @@ BOOST_AUTO_TEST_CASE(rsadecrypt_reads_unencrypted_keys_in_three_formats) {
   inconsistent.back() = static_cast<char>(inconsistent.back() ^ 1);
   test_texts("rsadecrypt(\"" + key.encrypted("é") + "\", x)",
              {{usual, R"("é")"},
-              {with_header(" \r\n\t"), R"("é")"},
+              {with_header("\r"), R"("é")"},
+              {"a note\n" + usual.substr(0, usual.size() - 1), R"("é")"},
               {pem("PRIVATE KEY", key.pkcs8()), R"("é")"},
-              {pem("OPENSSH PRIVATE KEY", key.openssh()), R"("é")"},
               {pem("RSA PRIVATE KEY", ThrowawayKey().pkcs1()), call_error},
-              {with_header("x"), argument_error},
-              {with_header("\nProc-Type: 4,ENCRYPTED"), argument_error},
-              {usual.substr(0, 200), argument_error},
-              {pem("ENCRYPTED PRIVATE KEY", key.pkcs8()), argument_error},
-              {pem("RSA PRIVATE KEY", "a"), argument_error},
-              {pem("RSA PRIVATE KEY", key.pkcs8()), argument_error},
-              {pem("OPENSSH PRIVATE KEY", key.pkcs8()), argument_error},
-              {pem("OPENSSH PRIVATE KEY", key.openssh("\2")), argument_error},
+              {" " + usual, argument_error},
+              {pem("OPENSSH PRIVATE KEY", key.openssh()), "unknown(string)"},
+              {pem("CERTIFICATE", "a") + usual, "unknown(string)"},
+              {with_header(" \r\n\t"), "unknown(string)"},
+              {with_header("x"), "unknown(string)"},
+              {with_header("\nProc-Type: 4,ENCRYPTED"), "unknown(string)"},
+              {usual.substr(0, 200), "unknown(string)"},
+              {pem("ENCRYPTED PRIVATE KEY", key.pkcs8()), "unknown(string)"},
+              {pem("RSA PRIVATE KEY", "a"), "unknown(string)"},
+              {pem("RSA PRIVATE KEY", key.pkcs8()), "unknown(string)"},
+              {pem("PRIVATE KEY", key.pkcs1()), "unknown(string)"},
               {with_header("\nComment: a"), "unknown(string)"},
               {pem("RSA PRIVATE KEY", inconsistent), "unknown(string)"},
               {pem("RSA PRIVATE KEY", key.pkcs1() + "a"), "unknown(string)"},

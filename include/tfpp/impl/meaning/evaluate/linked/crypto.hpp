@@ -14,10 +14,9 @@ namespace tfpp::detail {
 class CryptoLibrary {
  public:
   enum class Hash : std::uint8_t { md5, sha1, sha256, sha512 };
-  enum class KeyFormat : std::uint8_t { pkcs1, pkcs8, openssh };
 
   struct Decrypted {
-    enum class Status : std::uint8_t { done, invalid_key, invalid_ciphertext, unsure };
+    enum class Status : std::uint8_t { done, invalid_ciphertext, unsure };
     Status status = Status::unsure;
     std::string bytes{};
   };
@@ -27,9 +26,10 @@ class CryptoLibrary {
                                                           std::string_view bytes) const = 0;
 
   /// Decrypts a message with the padding of PKCS #1 version 1.5.
-  /// @param key the decoded contents of a PEM block
-  [[nodiscard]] virtual Decrypted rsa_decrypt(std::string_view ciphertext, KeyFormat format,
-                                              std::string_view key) const = 0;
+  /// @param pem text that starts with a PEM block. The result is `unsure` unless that block is an
+  /// unencrypted RSA key that every version of Terraform accepts.
+  [[nodiscard]] virtual Decrypted rsa_decrypt(std::string_view ciphertext,
+                                              std::string_view pem) const = 0;
 
  protected:
   ~CryptoLibrary() = default;
