@@ -72,6 +72,8 @@ BOOST_AUTO_TEST_CASE(have_no_keys_in_removed_blocks) {
     BOOST_TEST(whole(text).starts_with("removed-instance "), text);
   for (const std::string_view text : {"module.m[0]", "module.m[0].t.a"})
     BOOST_TEST(whole(text) == "removed-module-instance module.m[0]", text);
+  BOOST_TEST(whole("module.a.module.b[0].data.t.x") ==
+             "removed-module-instance module.a.module.b[0]");
   BOOST_TEST(whole("data.t.a") == "removed-data data.t.a");
   BOOST_TEST(whole("t") == "invalid-address t");
   BOOST_TEST(whole("module") == "invalid-address-operator module");

@@ -14,7 +14,7 @@
 
 namespace tfpp::detail {
 
-/// An address in a `moved`, `removed` or `import` block.
+/// An address in a `moved`, `removed` or `import` block, or the target of a test.
 struct TargetAddress {
   /// `module` if the address names a whole module.
   AddressKind kind = AddressKind::module;
@@ -50,6 +50,12 @@ class TargetReader {
     return result();
   }
 
+  /// Reads what a test overrides, targets or replaces. Both products read it in the same way.
+  [[nodiscard]] std::optional<TargetAddress> read_test_target() {
+    is_in_test_ = true;
+    return read_instance();
+  }
+
   /// Returns the reason why reading failed.
   [[nodiscard]] TargetProblem& problem() noexcept { return *problem_; }
 
@@ -75,20 +81,19 @@ class TargetReader {
 
   /// Reads the leading `module.NAME` steps.
   bool read_modules(bool takes_keys) {
-    const ModuleSteps path = ModuleSteps::read(steps_);
-    if (!takes_keys && path.first_key != 0) {
-      return fail({rules::removed_module_instance,
-                   product_summary("Module instance keys not allowed",
-                                   "Module instance address with keys is not allowed"),
-                   "A removed block applies to all instances of a module. Remove the index."},
-                  path.first_key);
-    }
-    address_.call = path.call;
-    at_ = path.end;
-    if (steps_.is_name(at_) && root_kind(steps_[at_]) == AddressKind::module) {
-      ++at_;
-      return fail_operator(
-          "Expected the name of a module call after \"module\", as in module.net.");
+    for (; steps_.is_name(at_) && root_kind(steps_[at_]) == AddressKind::module;
+         at_ = steps_.skip_key(at_ + 1)) {
+      if (!steps_.is_name(++at_))
+        return fail_operator(
+            "Expected the name of a module call after \"module\", as in module.net.");
+      if (address_.call.empty()) address_.call = steps_[at_];
+      if (!takes_keys && steps_.is_key(at_ + 1)) {
+        return fail({rules::removed_module_instance,
+                     product_summary("Module instance keys not allowed",
+                                     "Module instance address with keys is not allowed"),
+                     "A removed block applies to all instances of a module. Remove the index."},
+                    at_ + 1);
+      }
     }
     return at_ == steps_.size() || steps_.is_name(at_) ||
            fail_operator("Expected a dot and a name after the module instance.");
@@ -98,15 +103,16 @@ class TargetReader {
     address_.kind = AddressKind::resource;
     const std::string_view word = steps_[at_];
     // OpenTofu has neither the prefix `resource.` nor reserved words.
-    const bool is_type = module_.is_for_opentofu() && root_kind(word) == AddressKind::resource;
+    const bool is_opentofu = module_.is_for_opentofu() && !is_in_test_;
+    const bool is_type = is_opentofu && root_kind(word) == AddressKind::resource;
     const bool is_list = word == grammar::list_block.name && module_.has(grammar::list_block.since);
     if (is_resource_mode(root_kind(word)) && !is_type) {
       address_.kind = root_kind(word);
       ++at_;
-    } else if (is_list && (module_.target() || steps_.size() - at_ > 2)) {
+    } else if (is_list && !is_in_test_ && (module_.target() || steps_.size() - at_ > 2)) {
       address_.kind = AddressKind::unknown;
       ++at_;
-    } else if (is_reserved_in_targets(word) && !module_.is_for_opentofu()) {
+    } else if (is_reserved_in_targets(word) && !is_opentofu) {
       return fail_address(
           joined({"Expected the address of a resource or module, but \"", word,
                   "\" is a reserved word. If it is a resource type, write resource.", word, "."}),
@@ -169,6 +175,7 @@ class TargetReader {
   const CheckedModule& module_;
   const ReferenceSteps& steps_;
   std::size_t at_ = 0;
+  bool is_in_test_ = false;
   TargetAddress address_{};
   std::optional<TargetProblem> problem_{};
 };

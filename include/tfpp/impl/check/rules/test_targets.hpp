@@ -5,47 +5,14 @@
 #include <tfpp/api/grammar/version_text.hpp>
 #include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/impl/check/module/report.hpp>
+#include <tfpp/impl/check/module/target_address.hpp>
 #include <tfpp/impl/language/grammar/address_words.hpp>
-#include <tfpp/impl/language/syntax/address/object_steps.hpp>
 #include <tfpp/impl/language/syntax/address/traversal.hpp>
 
+#include <optional>
 #include <string_view>
 
 namespace tfpp::detail {
-
-/// The address of a resource or module that a test overrides, targets or replaces.
-struct TestTarget {
-  enum class Kind : std::uint8_t { invalid, module, resource, data, ephemeral };
-
-  Kind kind = Kind::invalid;
-  /// The first module call in the address, or empty if there is none.
-  std::string_view call{};
-  std::string_view type{};
-  std::string_view name{};
-
-  /// Parses an address. The result refers to the text of the tree.
-  static TestTarget read(const SyntaxNode& root) {
-    TestTarget out;
-    if (root.kind() != SyntaxKind::reference) return out;
-    const ReferenceSteps steps(root);
-    const ModuleSteps path = ModuleSteps::read(steps);
-    out.call = path.call;
-    if (path.end == steps.size()) {
-      out.kind = Kind::module;
-      return out;
-    }
-    const std::string_view word = steps[path.end];
-    if (is_reserved_in_targets(word)) return out;
-    const ObjectSteps object = ObjectSteps::read(steps, path.end, find_resource_mode(word));
-    if (!object.is_complete || steps.skip_key(object.end) != steps.size()) return out;
-    out.kind = Kind::resource;
-    if (object.kind == AddressKind::data) out.kind = Kind::data;
-    if (object.kind == AddressKind::ephemeral) out.kind = Kind::ephemeral;
-    out.type = object.type;
-    out.name = object.name;
-    return out;
-  }
-};
 
 /// Checks the addresses in a test file against the module under test.
 class TestTargetCheck {
@@ -57,8 +24,7 @@ class TestTargetCheck {
   /// @param is_known whether the module under test is the module being checked
   void check_override(const BlockView& block, bool is_known) {
     const ValueReader value = block.get("target");
-    with_target(value, [&](const TestTarget& target) {
-      if (target.kind == TestTarget::Kind::invalid) return report_address(value);
+    with_target(value, [&](const TargetAddress& target) {
       if (!can_override(block, target)) {
         return problems_.add({rules::invalid_override_target,
                               joined({block.type(), " applies only to ", replaced_by(block),
@@ -84,30 +50,31 @@ class TestTargetCheck {
 
   /// Checks `target` and `replace` in `plan_options`.
   void check_options(const BlockView& options) {
-    for (const ValueReader value : options.get("target")) {
-      with_target(value, [&](const TestTarget& target) {
-        if (target.kind == TestTarget::Kind::invalid) report_address(value);
-      });
-    }
+    for (const ValueReader value : options.get("target"))
+      with_target(value, [](const TargetAddress&) {});
     for (const ValueReader value : options.get("replace")) {
-      with_target(value, [&](const TestTarget& target) {
-        if (target.kind == TestTarget::Kind::invalid || target.kind == TestTarget::Kind::module)
-          report_address(value);
+      with_target(value, [&](const TargetAddress& target) {
+        if (target.kind == AddressKind::module) report_address(value);
       });
     }
   }
 
  private:
+  /// Calls `found` with the address in `value`, or reports that it is not an address.
   template <class Found>
-  static void with_target(const ValueReader& value, const Found& found) {
+  void with_target(const ValueReader& value, const Found& found) {
     if (!parse_bare(value)) return;
     const std::string target = without_wildcard_keys(text_in(value));
-    if (const ParsedSyntax parsed = parse_expression(target); parsed.ok())
-      found(TestTarget::read(parsed.tree().root()));
+    const ParsedSyntax parsed = parse_expression(target);
+    if (!parsed.ok()) return;
+    if (parsed.tree().root().kind() != SyntaxKind::reference) return report_address(value);
+    const ReferenceSteps steps(parsed.tree().root());
+    const std::optional<TargetAddress> address = TargetReader(module_, steps).read_test_target();
+    address ? found(*address) : report_address(value);
   }
 
-  static bool can_override(const BlockView& block, const TestTarget& target) noexcept {
-    using enum TestTarget::Kind;
+  static bool can_override(const BlockView& block, const TargetAddress& target) noexcept {
+    using enum AddressKind;
     if (block.row() == grammar::override_module_block) return target.kind == module;
     if (block.row() == grammar::override_data_block) return target.kind == data;
     if (block.row() == grammar::override_ephemeral_block) return target.kind == ephemeral;
@@ -120,8 +87,8 @@ class TestTargetCheck {
   }
 
   /// Returns whether the target is declared. Objects inside child modules are assumed to exist.
-  [[nodiscard]] bool exists(const TestTarget& target) const {
-    using enum TestTarget::Kind;
+  [[nodiscard]] bool exists(const TargetAddress& target) const {
+    using enum AddressKind;
     if (!target.call.empty())
       return module_.find(grammar::module_block.name, {target.call}).exists();
     if (target.kind == data && module_.find_scoped_data(target.type, target.name) != nullptr)

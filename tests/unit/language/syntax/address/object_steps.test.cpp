@@ -26,12 +26,10 @@ BOOST_AUTO_TEST_CASE(the_first_word_decides_where_an_address_ends) {
   BOOST_TEST(read(R"(t["a"])") == 0U);
 }
 
-BOOST_AUTO_TEST_CASE(a_target_starts_with_module_calls) {
+BOOST_AUTO_TEST_CASE(an_address_may_follow_module_calls) {
   const auto parsed = tfpp::parse_expression("module.a.module.b[0].data.t.x");
   const ReferenceSteps steps(parsed.tree().root());
-  const ModuleSteps path = ModuleSteps::read(steps);
-  BOOST_TEST((path.call == "a" && path.first_key == 4 && path.end == 5));
-  const ObjectSteps object = ObjectSteps::read(steps, path.end, find_resource_mode("data"));
+  const ObjectSteps object = ObjectSteps::read(steps, 5, find_resource_mode("data"));
   BOOST_TEST((object.kind == tfpp::AddressKind::data && object.type == "t" && object.name == "x"));
 }
 

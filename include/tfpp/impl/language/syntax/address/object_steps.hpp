@@ -41,27 +41,4 @@ struct ObjectSteps {
   }
 };
 
-/// The module calls that a target starts with: `module.a[0].module.b` in
-/// `module.a[0].module.b.t.x`.
-struct ModuleSteps {
-  /// The name of the first call, or empty if there is none.
-  std::string_view call{};
-  /// The step with the first instance key, or 0 if there is none.
-  std::size_t first_key = 0;
-  /// The step after the last call and its key.
-  std::size_t end = 0;
-
-  static ModuleSteps read(const ReferenceSteps& steps) noexcept {
-    ModuleSteps path;
-    while (true) {
-      const ObjectSteps next =
-          ObjectSteps::read(steps, path.end, find_address_root(steps[path.end]));
-      if (next.kind != AddressKind::module || !next.is_complete) return path;
-      if (path.call.empty()) path.call = next.name;
-      if (path.first_key == 0 && steps.is_key(next.end)) path.first_key = next.end;
-      path.end = steps.skip_key(next.end);
-    }
-  }
-};
-
 }  // namespace tfpp::detail
