@@ -142,7 +142,7 @@ inline void test_lacking(std::initializer_list<CallCase> cases) {
 inline bool exhausts(CallScope& scope, std::string_view expression, std::size_t steps) {
   tfpp::EvaluationBudget budget(steps);
   const tfpp::ParsedSyntax parsed = tfpp::parse_expression(expression);
-  const tfpp::Evaluated result = tfpp::evaluate(parsed.tree(), expression, scope, budget);
+  const tfpp::Evaluated result = tfpp::detail::evaluate(parsed.tree(), expression, scope, budget);
   return budget.is_exhausted() && result.ok() && !result.value.is_known();
 }
 

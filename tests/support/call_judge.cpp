@@ -209,7 +209,7 @@ std::vector<JudgedCall> judge_calls(const std::vector<std::string>& expressions,
   std::vector<JudgedCall> judged;
   for (std::size_t i = 0; i < expressions.size(); ++i) {
     const tfpp::ParsedSyntax parsed = tfpp::parse_expression(expressions[i]);
-    const tfpp::Evaluated ours = tfpp::evaluate(parsed.tree(), expressions[i], scope);
+    const tfpp::Evaluated ours = tfpp::detail::evaluate(parsed.tree(), expressions[i], scope);
     judged.push_back({compare(ours, answers[i]), !answers[i].errors.empty(),
                       expressions[i] + "\n  tfpp:      " + described(ours) +
                           "\n  Terraform: " + described(answers[i])});

@@ -7,7 +7,7 @@ namespace tfpp_test {
 
 tfpp::Evaluated evaluated(std::string_view text, tfpp::detail::EvaluationHooks& scope) {
   const tfpp::ParsedSyntax parsed = tfpp::parse_template(text);
-  return tfpp::evaluate(parsed.tree(), text, scope);
+  return tfpp::detail::evaluate(parsed.tree(), text, scope);
 }
 tfpp::Evaluated evaluated(std::string_view text) {
   tfpp::detail::EvaluationHooks nothing;
@@ -16,7 +16,7 @@ tfpp::Evaluated evaluated(std::string_view text) {
 
 std::string yields(std::string_view native, tfpp::detail::EvaluationHooks& scope) {
   const tfpp::ParsedSyntax parsed = tfpp::parse_expression(native);
-  const tfpp::Evaluated result = tfpp::evaluate(parsed.tree(), native, scope);
+  const tfpp::Evaluated result = tfpp::detail::evaluate(parsed.tree(), native, scope);
   if (result.ok()) return native_text(result.value).value_or("?");
   std::string out;
   for (const tfpp::EvaluationProblem& problem : result.problems) {
@@ -33,7 +33,7 @@ std::string yields(std::string_view native) {
 
 std::string detail_of(std::string_view native, tfpp::detail::EvaluationHooks& scope) {
   const tfpp::ParsedSyntax parsed = tfpp::parse_expression(native);
-  const tfpp::Evaluated result = tfpp::evaluate(parsed.tree(), native, scope);
+  const tfpp::Evaluated result = tfpp::detail::evaluate(parsed.tree(), native, scope);
   return result.ok() ? "" : result.problems.front().detail;
 }
 std::string detail_of(std::string_view native) {

@@ -4,4 +4,4 @@
 
 #include <tfpp/typed.hpp>
 
-// Every header in tfpp/built_in includes this file.
+// Every header in tfpp/api/built_in includes this file.

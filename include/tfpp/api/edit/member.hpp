@@ -24,7 +24,7 @@ std::optional<std::string> set_inside(BodyStore& body, std::string_view path,
 /// along the path are created. An empty optional removes the member or element. Takes time linear
 /// in the size of the block.
 ///
-/// The path may lead through nested blocks, and may be any that `for_each_value` reports. A block
+/// The path may lead through nested blocks. A block
 /// needs no index if it is the only one of its type, whether it was built or loaded. If the path
 /// ends at a block, an object replaces that block and an empty optional removes it. An argument
 /// such as `ingress = [...]` is removed as a whole, like any other.

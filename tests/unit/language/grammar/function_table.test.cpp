@@ -42,8 +42,8 @@ BOOST_AUTO_TEST_CASE(the_public_predicates_agree_with_the_table) {
   namespace grammar = tfpp::grammar;
   for (const BuiltInFunction& function : function_table) {
     const FunctionTraits traits = function_traits(function.name);
-    BOOST_TEST(detail::is_impure_function(function.name) == traits.is_impure, function.name);
-    BOOST_TEST(detail::catches_errors(function.name) == traits.catches_errors, function.name);
+    BOOST_TEST(tfpp::detail::is_impure_function(function.name) == traits.is_impure, function.name);
+    BOOST_TEST(tfpp::detail::catches_errors(function.name) == traits.catches_errors, function.name);
   }
 }
 

@@ -23,7 +23,7 @@ namespace tfpp::detail {
 
 /// Follows a path through nested blocks to an argument, and sets the value there.
 ///
-/// `for_each_value` does not escape keys, so its paths cannot always be parsed. A path is therefore
+/// `visit_values` does not escape keys, so its paths cannot always be parsed. A path is therefore
 /// first matched against what exists, and parsed only if it names something new.
 class PathSetter {
  public:

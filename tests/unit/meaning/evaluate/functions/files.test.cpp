@@ -169,7 +169,7 @@ BOOST_AUTO_TEST_CASE(the_budget_ends_expensive_patterns) {
     const std::string call = R"(fileset(".", ")" + braces + "x\")";
     const tfpp::ParsedSyntax parsed = tfpp::parse_expression(call);
     tfpp::EvaluationBudget budget(1000);
-    BOOST_TEST(!tfpp::evaluate(parsed.tree(), call, disk, budget).value.is_known());
+    BOOST_TEST(!tfpp::detail::evaluate(parsed.tree(), call, disk, budget).value.is_known());
     BOOST_TEST(budget.is_exhausted());
   }
 }

@@ -51,7 +51,7 @@ class StepScanner {
   }
 
   // These read the next step only if it is the expected one, and return whether it was. Unlike
-  // `next`, they also find a key that `for_each_value` reports without escapes.
+  // `next`, they also find a key that `visit_values` reports without escapes.
 
   /// Reads `.name` or `["name"]`.
   constexpr bool take_name(std::string_view name) noexcept {
