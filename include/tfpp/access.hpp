@@ -68,9 +68,6 @@ BlockView find_by_labels(const Document& document, std::string_view block_type,
 
 /// Visits every argument, list element and object member in every block, including nested blocks.
 void visit_values(const Document& document, FunctionRef<void(const ValuePosition&)> visitor);
-/// Visits every expression, including those in object keys, raw strings and meta-arguments such as
-/// `depends_on`. Skips text that does not parse.
-void visit_expressions(const Document& document, FunctionRef<void(ExpressionPosition&)> visitor);
 
 }  // namespace detail
 

@@ -437,10 +437,6 @@ namespace detail {
 template <class B>
 concept AnyBlock = std::derived_from<B, BodyStore> && !std::derived_from<B, Body>;
 
-/// A range of blocks, such as `std::vector<Resource>`.
-template <class R>
-concept BlockRange = !std::derived_from<R, BodyStore> && Range<R> && AnyBlock<ElementOf<R>>;
-
 /// Passes each body that `block` would make of `bodies` to `add`.
 template <class X>
 void for_each_body(const X& bodies, BodySink add) {

@@ -239,7 +239,6 @@ inline constexpr Operation table[] = {
    }},
   {"references", [](S& s) {
      for (const BlockReference& reference : s.document.references()) print(reference);
-     detail::visit_expressions(s.document, [](const tfpp::detail::ExpressionPosition& at) { print(to_native(at.expression)); });
      print(references(s.document, s.address(), s.address()));
    }},
   {"diff", [](S& s) { print(diff(s.earlier, s.document, s.compare_options())); }},

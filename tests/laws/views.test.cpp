@@ -73,8 +73,8 @@ BOOST_AUTO_TEST_CASE(views_outlive_temporary_owners) {
   std::vector<ValueReader> visited;
   detail::visit_values(buckets(1, "value"),
                        [&](const tfpp::detail::ValuePosition& at) { visited.push_back(at.value); });
-  detail::visit_expressions(buckets(1, "block"), [&](const tfpp::detail::ExpressionPosition& at) {
-    visited.push_back(at.position.block.get("name"));
+  detail::visit_values(buckets(1, "block"), [&](const tfpp::detail::ValuePosition& at) {
+    visited.push_back(at.block.get("name"));
   });
   BOOST_TEST(buckets(1, "test").at("bucket.b0").get("name").as_string() == "test");
   BOOST_TEST(prod.get("name").as_string() == "prod");

@@ -144,14 +144,11 @@ BOOST_AUTO_TEST_SUITE(grammar)
 
 // Invariants of all tables.
 
-BOOST_AUTO_TEST_CASE(a_row_of_another_binary_is_mapped_to_its_own_copy) {
-  const auto& listed = tfpp::grammar::all_rows;
-  for (const BlockType* row : all_rows()) {
-    const auto* const at = std::find(std::begin(listed), std::end(listed), row);
-    BOOST_TEST_REQUIRE((at != std::end(listed)), row->name << " is not in all_rows");
+BOOST_AUTO_TEST_CASE(a_row_equals_its_copy_in_another_binary_and_no_other_row) {
+  const std::vector<const BlockType*> rows = all_rows();
+  for (const BlockType* row : rows) {
     const BlockType foreign = *row;
-    BOOST_TEST(&own_row(foreign) == row);
-    for (const BlockType* other : listed) BOOST_TEST((foreign == *other) == (other == row));
+    for (const BlockType* other : rows) BOOST_TEST((foreign == *other) == (other == row));
   }
 }
 

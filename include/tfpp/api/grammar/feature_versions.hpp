@@ -46,10 +46,6 @@ inline constexpr Since write_only_since{{1, 11}, {1, 11}};
 /// An ephemeral output may have a value that is not ephemeral.
 inline constexpr Since any_ephemeral_output_value_since{{1, 12}};
 
-/// A plan of existing objects fails if `replace_triggered_by` names an attribute that does not
-/// exist.
-inline constexpr Since checked_triggers_since{{1, 15}, never};
-
 /// `terraform_data` has the block `store`.
 inline constexpr Since data_store_since{{1, 16}, never};
 

@@ -305,7 +305,7 @@ struct BlockType {
   Since since{};
   /// Whether any argument or nested block is required. Derived from the lists above.
   bool has_required_items = any_required(arguments, blocks);
-  /// @private The row's place in `all_rows`, counting from 1.
+  /// @private Identifies the row, of which each binary may have its own copy.
   std::uint8_t number = 0;
   /// @private Returns the state of the binary that has this copy of the row.
   detail::BinaryState (*state)() noexcept = binary_state;

@@ -93,7 +93,7 @@ class BlockView : public detail::bases::BlockViewBase {
 
   /// Returns the grammar's description of this block type.
   [[nodiscard]] const grammar::BlockType& row() const noexcept {
-    return exists() ? grammar::own_row(*row_) : grammar::unplaced_body;
+    return exists() ? *row_ : grammar::unplaced_body;
   }
   /// Returns the C++ source location where the block was built.
   [[nodiscard]] std::source_location where() const noexcept;

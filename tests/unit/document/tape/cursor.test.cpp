@@ -63,7 +63,6 @@ BOOST_AUTO_TEST_CASE(a_cast_to_another_kind_gives_a_null_cursor) {
   const ItemRef disk = block.items().find("disk");
   BOOST_TEST(disk.as_block().type() == "disk");
   BOOST_TEST((!disk.as_argument() && !disk.as_comment() && !disk.as_value()));
-  BOOST_TEST(!block.items().value("a").as_item());
   BOOST_TEST(!ItemRef().as_block());
   BOOST_TEST(!block.items().argument("disk"));
   BOOST_TEST(!block.items().block("a"));

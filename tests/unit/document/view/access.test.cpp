@@ -360,7 +360,7 @@ BOOST_AUTO_TEST_CASE(visitors_see_every_value_with_its_path) {
              boost::test_tools::per_element());
 }
 
-BOOST_AUTO_TEST_CASE(visitors_see_every_expression) {
+BOOST_AUTO_TEST_CASE(references_are_found_in_every_kind_of_expression) {
   Texts seen;
   Document doc = loaded(R"({"resource": {"a": {"b": {"raw": "${var.r}", "no": "x$${y}",
     "broken": "${", "provider": "a.west", "depends_on": ["var.d"]}}}})");
@@ -369,10 +369,8 @@ BOOST_AUTO_TEST_CASE(visitors_see_every_expression) {
               .set("literal", "${var.literal}")
               .set("x", Object{{var("k"), var("v")}, {"t", tmpl("a{}", var("t"))}})
               .depends_on(var("d2")));
-  detail::visit_expressions(doc, [&](const tfpp::detail::ExpressionPosition& at) {
-    seen.emplace_back(at.expression.view().text);
-  });
-  BOOST_TEST(seen == (Texts{"var.r", "var.d", "${var.q}", "var.k", "var.v", "a${var.t}", "var.d2"}),
+  for (const BlockReference& reference : doc.references()) seen.push_back(reference.to);
+  BOOST_TEST(seen == (Texts{"var.r", "var.d", "var.q", "var.k", "var.v", "var.t", "var.d2"}),
              boost::test_tools::per_element());
 }
 

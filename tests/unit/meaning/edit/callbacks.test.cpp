@@ -126,8 +126,10 @@ BOOST_AUTO_TEST_CASE(a_failed_edit_undoes_comments_and_added_documents) {
 
 BOOST_AUTO_TEST_CASE(visitors_may_change_the_document) {
   Document doc = Document().add(Locals().set("a", List{var("a"), var("b"), var("c")}));
-  detail::visit_expressions(doc, [&](const tfpp::detail::ExpressionPosition& at) {
-    doc.add(Variable(to_native(at.expression).substr(4)).description(std::string(5000, 'x')));
+  detail::visit_values(doc, [&](const tfpp::detail::ValuePosition& at) {
+    if (at.value.is_expr())
+      doc.add(
+          Variable(to_native(at.value.as_expr()).substr(4)).description(std::string(5000, 'x')));
   });
   BOOST_TEST(doc.variables().size() == 3U);
   detail::visit_values(doc, [&](const tfpp::detail::ValuePosition& at) {

@@ -121,9 +121,7 @@ BOOST_AUTO_TEST_CASE(every_value_can_be_read) {
         BOOST_TEST(!at.value.json().empty());
         static_cast<void>(at.value.to_value());
         static_cast<void>(at.value.try_as<std::string>());
-      });
-      detail::visit_expressions(document, [&](const tfpp::detail::ExpressionPosition& at) {
-        expressions += at.expression.view().text.empty() ? 0U : 1U;
+        expressions += at.value.is_expr() ? 1U : 0U;
       });
     }
   });

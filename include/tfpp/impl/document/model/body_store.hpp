@@ -63,8 +63,7 @@ class BodyStore : public ExpressionOperators {
   /// Returns this block or body with other `items`, which are not validated.
   [[nodiscard]] BodyStore with_items(Items items) const;
 
-  /// Returns this binary's copy of the row, because programs may compare its address.
-  [[nodiscard]] const grammar::BlockType& row() const { return grammar::own_row(storage().row()); }
+  [[nodiscard]] const grammar::BlockType& row() const { return storage().row(); }
   [[nodiscard]] const Tape& tape() const { return storage().tape(); }
   [[nodiscard]] bool is_block() const { return storage().items_offset() != 0; }
   /// Returns the block, or a null cursor for a plain body.

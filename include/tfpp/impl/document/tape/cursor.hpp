@@ -48,7 +48,6 @@ class NodeRef {
   // These return a null cursor if this one is null, or if the node is of another kind.
 
   [[nodiscard]] ValueRef as_value() const noexcept;
-  [[nodiscard]] ItemRef as_item() const noexcept;
   [[nodiscard]] ArgumentRef as_argument() const noexcept;
   [[nodiscard]] BlockRef as_block() const noexcept;
   [[nodiscard]] CommentRef as_comment() const noexcept;
@@ -472,9 +471,6 @@ class Items : public NodeRange<ItemRef> {
 
 inline ValueRef NodeRef::as_value() const noexcept {
   return ValueRef(NodeBytes{at_ != nullptr && tag() < Tag::comment ? at_ : nullptr});
-}
-inline ItemRef NodeRef::as_item() const noexcept {
-  return ItemRef(NodeBytes{at_ != nullptr && tag() >= Tag::comment ? at_ : nullptr});
 }
 inline ArgumentRef NodeRef::as_argument() const noexcept {
   return ArgumentRef(NodeBytes{at_ != nullptr && tag() == Tag::argument ? at_ : nullptr});

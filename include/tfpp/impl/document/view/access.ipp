@@ -99,16 +99,4 @@ TFPP_INLINE void visit_values(const Document& document,
     walk_block(node_of(block), visit, Access::owner(block));
 }
 
-TFPP_INLINE void visit_expressions(const Document& document,
-                                   FunctionRef<void(ExpressionPosition&)> visitor) {
-  const auto visit = [&](const ValuePosition& position) {
-    const auto expression = expression_at(position);
-    if (!expression) return;
-    ExpressionPosition found{position, *expression};
-    visitor(found);
-  };
-  for (const BlockView& block : document.blocks())
-    walk_block(node_of(block), visit, Access::owner(block));
-}
-
 }  // namespace tfpp::detail

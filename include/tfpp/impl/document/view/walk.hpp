@@ -5,7 +5,6 @@
 #include <tfpp/impl/document/view/text_role.hpp>
 
 #include <cstddef>
-#include <optional>
 #include <span>
 #include <string_view>
 #include <type_traits>
@@ -31,17 +30,8 @@ struct ValuePosition {
   std::span<const BlockView> nested{};
 };
 
-/// An expression and its position, as passed to a visitor.
-struct ExpressionPosition {
-  ValuePosition position{};
-  Expr expression;
-};
-
 /// Returns the role of the value at `position`. Only strings and expressions can be more than data.
 TextRole role_at(const ValuePosition& position) noexcept;
-
-/// Returns the expression at `position`, or `nullopt` for plain data and for syntax errors.
-std::optional<Expr> expression_at(const ValuePosition& position);
 
 }  // namespace tfpp::detail
 
