@@ -549,11 +549,11 @@ void f(Server& s) { s.name({.text = std::string("a")}); }
 #endif
 
 #ifdef CASE_inner_braces_around_one_expression
-// expect-first-error: omit them if it is the whole element|explicit constructor
+// expect-first-error: omit the inner braces
 void f(network::Module& m) { m.grid({{var("a")}}); }
 #endif
 
 #ifdef CASE_inner_braces_around_a_whole_element
-// expect-first-error: omit them if it is the whole element|explicit constructor
+// expect-first-error: omit the inner braces
 void f(network::Module& m, const std::vector<std::string>& row) { m.grid({{"a"}, {row}}); }
 #endif

@@ -93,6 +93,14 @@ struct StrayDesignators<Name, T> : T::Builder::tfpp_advice {};
 template <const char* Name, BuiltCollection T>
 struct StrayDesignators<Name, T> : StrayDesignators<Name, typename T::Element> {};
 
+/// Fails to compile for inner braces around one `V` that could be the whole element.
+template <class V>
+struct BracedElement : std::false_type {
+  static_assert(is_value<V>,
+                "omit the inner braces if this is the whole element; for a list of this one value, "
+                "write List{value}");
+};
+
 /// One element in the braces for the list or set `Name` of the type `T`. If those braces are an
 /// element themselves (`IsInner`), it takes no value that could be a whole `T`.
 template <const char* Name, class T, bool IsInner>
@@ -250,12 +258,10 @@ class Argument : public detail::PendingArgument {
     }
   }
   /// @cond
-  // Only braces select an explicit constructor.
+  // Only braces make the compiler consider an explicit constructor, and test its constraint.
   template <class V>
-  requires(is_inner&& detail::fits_type<V, T>()) TFPP_UNAVAILABLE(
-      "inner braces around this one value are ambiguous; omit them if it is the whole element, or "
-      "write List{value}")
-  explicit Argument(const V& value, Location where = {}) TFPP_OR_DELETED;
+  requires(is_inner&& detail::fits_type<V, T>() &&
+           detail::BracedElement<V>::value) explicit Argument(const V& value);
   TFPP_STRAY_BRACES(Argument, T, PendingArgument(Name, {}));
   TFPP_NAMED_REMEDY(TFPP_NOT_IN_BRACES)
   Argument(...) TFPP_REFUSED_BY(PendingArgument(Name, {}), Failure());
