@@ -20,10 +20,14 @@ inline CallResult rsadecrypt(const FunctionCall& call) {
     return {};
   const std::optional<std::string> ciphertext = text::from_base64(call[0].as_string());
   if (!ciphertext) return fail("the text is not valid Base64", 0);
-  const std::size_t begin = joined({"\n", call[1].as_string()}).find("\n-----BEGIN ");
-  if (begin == std::string::npos) return fail("expected an unencrypted RSA key in PEM format", 1);
+  const std::string_view pem = call[1].as_string();
+  const std::size_t begin = joined({"\n", pem}).find("\n-----BEGIN ");
+  const std::string_view key = begin == std::string::npos ? "" : pem.substr(begin);
+  if (!key.starts_with("-----BEGIN RSA PRIVATE KEY-") &&
+      !key.starts_with("-----BEGIN PRIVATE KEY-") &&
+      !key.starts_with("-----BEGIN OPENSSH PRIVATE KEY-"))
+    return fail("expected an unencrypted RSA key in PEM format", 1);
   if (linked<CryptoLibrary> == nullptr) return without_library();
-  const std::string_view key = std::string_view(call[1].as_string()).substr(begin);
   // The time grows faster than the key, whose size the library limits.
   if (!call.budget().spend(64 * key.size())) return {};
   const CryptoLibrary::Decrypted result = linked<CryptoLibrary>->rsa_decrypt(*ciphertext, key);
