@@ -401,6 +401,7 @@ class FluentBody : public detail::BodyStore {
   using BodyStore::set_data;
   using BodyStore::set_once;
   using BodyStore::set_ordinary;
+  using BodyStore::suspect_dotted_elements;
   using BodyStore::take_comments;
   using BodyStore::tape;
   using BodyStore::with_items;

@@ -58,7 +58,7 @@ template <std::derived_from<Document> T>
 struct Printing<T> {
   template <class Stream>
   static void print(Stream& stream, const Document& document) {
-    stream << to_json(document);
+    stream << json_to_print(document);
   }
 };
 

@@ -29,8 +29,7 @@ struct ScopeUse;
 /// Resources, data sources, ephemeral resources, modules, variables, outputs, checks and local
 /// values get the prefix. A reference follows if the scope or an enclosing scope declares its name,
 /// before or after the reference is added. Other references stay as they are. If the name is also
-/// declared further out, the innermost declaration wins, and lint reports `ambiguous-reference`
-/// until `inner` or `outer` says which is meant.
+/// declared further out, writing the document throws until `inner` or `outer` says which is meant.
 ///
 /// A scope refers to its document and its parent, which must outlive it. An `add` that throws
 /// changes nothing. A name stays the scope's if its block is later erased or moved to another file.
@@ -96,6 +95,15 @@ class Scope {  // Write ::Scope for a type of your own.
   ///
   ///     db.add(Variable("name"), Output("o").value(db.inner(var("name"))));  // var.db_name
   [[nodiscard]] Expr inner(const ValueView& value) const { return marked(value, true); }
+  /// Returns a copy of `component` for `add`, in which the references to its own blocks mean this
+  /// scope's, as do the former names in its `moved` and `removed` blocks. The results of `outer`
+  /// keep their meaning.
+  ///
+  ///     db.add(db.inner(service(db.outer(lb.attr("id")))));
+  template <std::derived_from<Document> D>
+  [[nodiscard]] Document inner(const D& component) const {
+    return marked(component);
+  }
 
  private:
   friend class detail::ScopeAddition;
@@ -108,6 +116,7 @@ class Scope {  // Write ::Scope for a type of your own.
 
   [[nodiscard]] std::string mark(bool is_inner) const;
   [[nodiscard]] Expr marked(const ValueView& value, bool is_inner) const;
+  [[nodiscard]] Document marked(const Document& component) const;
   [[nodiscard]] std::string prefixed(std::string address) const;
   [[nodiscard]] detail::ScopeMention look_up(std::string address) const;
 

@@ -78,6 +78,7 @@
 #include <tfpp/impl/document/write/hcl_writer.ipp>
 #include <tfpp/impl/document/write/json_value_writer.ipp>
 #include <tfpp/impl/document/write/json_writer.ipp>
+#include <tfpp/impl/document/write/mistakes.ipp>
 #include <tfpp/impl/document/write/ostream.ipp>
 #include <tfpp/impl/document/write/save.ipp>
 #include <tfpp/impl/document/write/stream_writer.ipp>

@@ -160,6 +160,7 @@ class Value : public detail::StoredValue {
 
  private:
   friend Value raw(const ValueView& value);
+  friend Value as_is(const ValueView& value);
   struct Raw {};
   // `values["a"]` on a map needs a default constructor. A deleted one could give advice, but would
   // break `Value{}`. Compilers list this constructor in that error, so its line carries the advice.
@@ -176,6 +177,23 @@ class Value : public detail::StoredValue {
 ///
 /// @throws Error for invalid UTF-8, duplicate keys, NaN or infinity.
 [[nodiscard]] inline Value raw(const ValueView& value) { return Value(value, Value::Raw()); }
+
+/// Says that you mean `value` as it is, although it looks like a mistake. The output is the same as
+/// without this call.
+///
+///     .set("content", as_is("name = \"${var.env}\""))  // "content": "name = \"$${var.env}\""
+///
+/// Without it, writing the document throws for that string, because a C++ string is never
+/// evaluated. It covers all parts of a list, an object, a struct or an expression.
+///
+/// @throws Error for anything that `Value` rejects.
+[[nodiscard]] Value as_is(const ValueView& value);
+/// The result for an expression is an expression.
+template <std::derived_from<Expr> E>
+[[nodiscard]] Expr as_is(const E& value) {
+  const ExprView view = value.view();
+  return Expr(ExprView{view.text, view.precedence, view.is_template});
+}
 
 /// Owns a value that contains no expressions. Constructing it from an `Expr` does not compile.
 ///

@@ -24,6 +24,9 @@ void write_json(Output& out, const Document& document, const WriteOptions& optio
 
 void write_json_chunks(ChunkWriter write, const Document& document, const WriteOptions& options);
 
+/// Like `to_json`, but it accepts the mistakes of mistakes.hpp.
+std::string json_to_print(const Document& document, const WriteOptions& options = {});
+
 }  // namespace detail
 
 /// Returns the document as JSON text. The output is deterministic: it depends only on the document

@@ -23,6 +23,8 @@ struct HclHeader {
 
 /// Returns the document in either syntax.
 std::string text_in_syntax(const Document& document, const WriteOptions& options, Syntax syntax);
+/// Implements `to_hcl`. Unlike `text_in_syntax`, it throws for the mistakes of mistakes.hpp.
+std::string hcl_of(const Document& document, const WriteOptions& options);
 
 }  // namespace detail
 
@@ -44,7 +46,7 @@ std::string text_in_syntax(const Document& document, const WriteOptions& options
 /// @see https://developer.hashicorp.com/terraform/language/syntax/configuration
 [[nodiscard]] inline std::string to_hcl(const Document& document,
                                         const WriteOptions& options = {}) {
-  return detail::text_in_syntax(document, options, Syntax::native);
+  return detail::hcl_of(document, options);
 }
 
 }  // namespace tfpp

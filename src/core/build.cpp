@@ -30,6 +30,7 @@
 #include <tfpp/impl/document/typed/nested.ipp>
 #include <tfpp/impl/document/write/json_value_writer.ipp>
 #include <tfpp/impl/document/write/json_writer.ipp>
+#include <tfpp/impl/document/write/mistakes.ipp>
 #include <tfpp/impl/document/write/stream_writer.ipp>
 #include <tfpp/impl/document/write/write.ipp>
 #include <tfpp/impl/language/syntax/address/provider_name.ipp>

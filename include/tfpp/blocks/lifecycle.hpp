@@ -157,7 +157,9 @@ class Lifecycle : public FluentBody<Lifecycle>, public WithPreconditions<Lifecyc
   Lifecycle& ignore_changes(const ValueView& attributes,
                             std::source_location where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
-    return detail::with_collection(*this, "ignore_changes", attributes, where);
+    detail::with_collection(*this, "ignore_changes", attributes, where);
+    suspect_dotted_elements("ignore_changes");
+    return *this;
   }
 
   /// @cond

@@ -64,7 +64,8 @@ template <class Lambda>
   constexpr std::string_view end = "%{ endfor }";
   content.interpolate(detail::template_piece(end));
   const Expr text = std::move(content).expr();
-  return loop.directive(text.view().text.substr(0, text.view().text.size() - end.size()));
+  return loop.directive(text.view().text.substr(0, text.view().text.size() - end.size()),
+                        text.view().suspects);
 }
 
 }  // namespace tfpp

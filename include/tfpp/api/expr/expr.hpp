@@ -18,6 +18,7 @@
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/included.hpp>
 #include <tfpp/impl/base/text/short_text.hpp>
+#include <tfpp/impl/document/expr/suspects.hpp>
 
 #include <concepts>
 #include <string>
@@ -32,6 +33,8 @@ struct ExprView {
   std::string_view text;
   Precedence precedence = Precedence::primary;
   bool is_template = false;
+  /// @private See suspects.hpp.
+  detail::Suspects suspects = 0;
 };
 
 template <KnownType T>
@@ -237,13 +240,15 @@ class Expr : public detail::ExpressionOperators {
 
   /// Copies the expression that `view` refers to.
   explicit Expr(ExprView view)
-      : Expr(detail::text::ShortText(view.text), view.precedence, view.is_template) {}
+      : Expr(detail::text::ShortText(view.text), view.precedence, view.is_template) {
+    text_.add_flags(view.suspects);
+  }
 
   /// Returns a view of the source text. Assigning to or destroying the expression invalidates it.
   ///
   ///     tmpl("web-{}", var("env")).view().text   // web-${var.env}
   [[nodiscard]] ExprView view() const noexcept TFPP_LIFETIMEBOUND {
-    return {text_.view(), precedence_, is_template_};
+    return {text_.view(), precedence_, is_template_, text_.flags()};
   }
 
   /// Accesses the attribute `name`.
@@ -339,10 +344,6 @@ inline Expr from_native(text::ShortText&& text, Precedence precedence) {
 inline Expr from_template(text::ShortText&& text) {
   return Access::make<Expr>(std::move(text), Precedence::primary, true);
 }
-
-}  // namespace detail
-
-namespace detail {
 
 /// Builds the text of an `Expr` in place, because moving a freshly written string stalls on store
 /// forwarding.

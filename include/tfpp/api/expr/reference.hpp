@@ -64,8 +64,9 @@ Expr reference(std::string_view root, std::initializer_list<std::string_view> st
 ///
 ///     each::value.attr("cidr")   // each.value.cidr
 namespace each {
-inline constexpr Expr key{detail::text::ShortText::Literal{"each.key"}};
-inline constexpr Expr value{detail::text::ShortText::Literal{"each.value"}};
+inline constexpr Expr key{detail::text::ShortText::Literal{"each.key", detail::Suspect::iterator}};
+inline constexpr Expr value{
+    detail::text::ShortText::Literal{"each.value", detail::Suspect::iterator}};
 }  // namespace each
 
 /// The index of the current instance, in a block that has `count`.
@@ -109,7 +110,10 @@ class Iterator {
  public:
   /// @throws Error if `name` is not an identifier.
   explicit Iterator(std::string_view name)
-      : key(detail::reference("", {name, "key"})), value(detail::reference("", {name, "value"})) {}
+      : key(detail::reference("", {name, "key"})), value(detail::reference("", {name, "value"})) {
+    detail::ExprWriter::text(key).add_flags(detail::Suspect::iterator);
+    detail::ExprWriter::text(value).add_flags(detail::Suspect::iterator);
+  }
   /// Stands for `loop_key` and `loop_value`, the variables of a `for` expression.
   Iterator(Expr loop_key, Expr loop_value)
       : key(std::move(loop_key)), value(std::move(loop_value)) {}

@@ -82,6 +82,8 @@ class Template {  // Write ::Template for a type of your own.
     Template& target_;
   };
 
+  /// Like `literal`, but the text does not become suspect.
+  void add_text(std::string_view text);
   void add_literal(std::string_view text, std::uint8_t needs);
 
   [[nodiscard]] bool ends_with_marker_character() const noexcept {

@@ -16,6 +16,7 @@ namespace detail {
 enum class CommentPlace : std::uint8_t { above, after, opening, closing };
 
 struct CommentCode;
+class NoSuspects;
 
 /// A comment on its way into a sink. It precedes its value, or the closing bracket.
 struct ItemComment {
@@ -82,14 +83,24 @@ class ValueSink {
   ValueSink() = default;
   ~ValueSink() = default;
 
+  /// @cond
+  [[nodiscard]] bool finds_suspects() const noexcept { return finds_suspects_; }
+  [[nodiscard]] detail::Suspects suspects_in(std::string_view value, bool verbatim) const noexcept {
+    return verbatim || !finds_suspects_ ? detail::Suspects{0} : detail::suspects_in(value);
+  }
+  /// @endcond
+
  private:
   friend struct detail::Access;
+  friend class detail::NoSuspects;
   friend void send_comment(ValueSink& sink, const detail::ItemComment& comment) {
     sink.take_comment(comment);
   }
   /// Returns whether an omitted member of a struct would get its default back.
   [[nodiscard]] virtual bool restores_defaults() const noexcept { return false; }
   virtual void take_comment(const detail::ItemComment& /*comment*/) {}
+
+  bool finds_suspects_ = true;
 };
 
 namespace detail {
@@ -97,6 +108,22 @@ namespace detail {
 [[noreturn]] inline void fail_repeated_key(std::string_view name) {
   fail({"the object key \"", name, "\" appears twice; keys must be unique"});
 }
+
+/// While this lives, the strings that `sink` receives do not become suspect.
+class NoSuspects {
+ public:
+  explicit NoSuspects(ValueSink& sink, bool applies = true) noexcept
+      : sink_(sink), before_(sink.finds_suspects_) {
+    sink.finds_suspects_ = before_ && !applies;
+  }
+  NoSuspects(const NoSuspects&) = delete;
+  NoSuspects& operator=(const NoSuspects&) = delete;
+  ~NoSuspects() { sink_.finds_suspects_ = before_; }
+
+ private:
+  ValueSink& sink_;
+  bool before_;
+};
 
 /// A sink that ignores everything; derive from it to handle only some pieces.
 class IgnoringSink : public ValueSink {

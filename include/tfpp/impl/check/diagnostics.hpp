@@ -6,6 +6,7 @@
 #include <tfpp/impl/base/stable_sort.hpp>
 #include <tfpp/impl/check/module/document_index.hpp>
 #include <tfpp/impl/check/module/report.hpp>
+#include <tfpp/impl/document/model/ignore_comments.hpp>
 #include <tfpp/impl/document/view/block_walk.hpp>
 #include <tfpp/impl/files/load/summaries.hpp>
 #include <tfpp/impl/files/places/document_places.hpp>
@@ -99,10 +100,7 @@ class CheckDiagnostics {
   bool is_silenced(BlockRef block, std::string_view rule) {
     const auto [known, is_new] = silenced_.try_emplace(block);
     std::vector<std::string>& rules = known->second;
-    if (is_new) {
-      for (const CommentRef comment : block.items().comments())
-        if (!comment.value()) add_ignored(comment.text(), rules);
-    }
+    if (is_new) for_each_ignored_rule(block, [&](std::string_view id) { rules.emplace_back(id); });
     return is_one_of(rules, rule);
   }
 
@@ -141,25 +139,6 @@ class CheckDiagnostics {
     out.block = node_of(around.block());
     if (problem.part.node != out.block) out.phase = phase_of(problem);
     return out;
-  }
-
-  static void add_ignored(std::string_view comment, std::vector<std::string>& rules) {
-    constexpr std::string_view mark = "tfpp:ignore";
-    constexpr std::string_view separators = " \t,";
-    while (!comment.empty()) {
-      std::string_view line = comment.substr(0, comment.find('\n'));
-      comment.remove_prefix((std::min)(line.size() + 1, comment.size()));
-      const std::size_t at = line.find(mark);
-      if (at == std::string_view::npos) continue;
-      line.remove_prefix(at + mark.size());
-      while (true) {
-        line.remove_prefix((std::min)(line.find_first_not_of(separators), line.size()));
-        const std::string_view rule = line.substr(0, line.find_first_of(separators));
-        if (rule.empty()) break;
-        rules.emplace_back(rule);
-        line.remove_prefix(rule.size());
-      }
-    }
   }
 
   static void mark_late(std::vector<Found>& found) {

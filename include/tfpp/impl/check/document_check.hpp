@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/check/built_document.hpp>
 #include <tfpp/impl/check/built_lint.hpp>
+#include <tfpp/impl/check/built_mistakes.hpp>
 #include <tfpp/impl/check/configuration.hpp>
 #include <tfpp/impl/check/load_errors.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
@@ -19,6 +20,7 @@
 #include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace tfpp::detail {
 
@@ -95,9 +97,9 @@ class DocumentCheck {
           enabled(errors.elsewhere(ConfigurationCheck(options, module).run({&*loaded})), options_));
     }
     found = with_lines(presented(found, target_), *loaded);
-    if (options_.lint)
-      found.add(enabled(lint_built({{source_.name, &document_}}, *loaded), options_));
-    return found;
+    const std::vector<ModuleFile> files{{source_.name, &document_}};
+    if (options_.lint) found.add(enabled(lint_built(files, *loaded), options_));
+    return with_mistakes(std::move(found), enabled(mistakes_in(files), options_), files);
   }
 
   /// Returns the addresses of the blocks and local values that `render_template` has made.

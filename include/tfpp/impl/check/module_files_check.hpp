@@ -4,6 +4,7 @@
 #include <tfpp/api/check/module_files.hpp>
 #include <tfpp/impl/check/built_document.hpp>
 #include <tfpp/impl/check/built_lint.hpp>
+#include <tfpp/impl/check/built_mistakes.hpp>
 #include <tfpp/impl/check/directory_check.hpp>
 #include <tfpp/impl/files/load/loss.hpp>
 #include <tfpp/rewrite.hpp>
@@ -80,7 +81,7 @@ class ModuleFilesCheck {
     LoadedFolders called;
     Diagnostics found = with_lines(check_directory(module, options_, called), module);
     if (options_.lint) found.add(enabled(lint_built(files_, *module), options_));
-    return found;
+    return with_mistakes(std::move(found), enabled(mistakes_in(files_), options_), files_);
   }
 
  private:

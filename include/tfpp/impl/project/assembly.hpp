@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/check/module_files.hpp>
 #include <tfpp/compare.hpp>
 #include <tfpp/impl/base/graph.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
+#include <tfpp/impl/document/write/mistakes.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/project/hand_written.hpp>
@@ -240,6 +242,26 @@ class Assembly {
     const std::string path = path_in(move.root, moved_file);
     if (!documents_.contains(path)) claim(path);
     documents_[path].add(block_of(move));
+  }
+
+  [[nodiscard]] std::map<std::string, std::vector<ModuleFile>> documents_by_folder() const {
+    std::map<std::string, std::vector<ModuleFile>> out;
+    for (const auto& [path, document] : documents_)
+      out[std::string(folder_of(path))].push_back({path, &document});
+    return out;
+  }
+
+  /// Throws `Error` for the first mistake in a module; see mistakes.hpp.
+  void reject_mistakes() const {
+    for (const auto& [folder, files] : documents_by_folder()) {
+      std::vector<const Document*> module;
+      for (const ModuleFile& file : files) module.push_back(&*file.document);
+      try {
+        detail::reject_mistakes(module);
+      } catch (const Error& error) {
+        fail({folder, ": ", error.what()});
+      }
+    }
   }
 
   /// Returns the bytes of every file.

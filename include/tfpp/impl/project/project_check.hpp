@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/check.hpp>
+#include <tfpp/impl/check/built_mistakes.hpp>
 #include <tfpp/impl/check/directory_check.hpp>
 #include <tfpp/impl/check/held_files.hpp>
 #include <tfpp/impl/check/module/module.hpp>
@@ -230,7 +231,13 @@ inline Diagnostics check_project(const Assembly& assembly, const FolderContent& 
     check_folder(staging.load_folder(module->path), *module);
   if (options.lint)
     out.add(enabled(lint_project({assembly, staging}, roots, modules, called), options));
-  return out;
+  std::vector<ModuleFile> all;
+  Diagnostics mistakes;
+  for (const auto& [folder, files] : assembly.documents_by_folder()) {
+    mistakes.add(mistakes_in(files));
+    all.insert(all.end(), files.begin(), files.end());
+  }
+  return with_mistakes(std::move(out), enabled(mistakes, options), all);
 }
 
 }  // namespace tfpp::detail

@@ -83,8 +83,10 @@ class ShortText {
   /// A literal that fits the inline buffer, for constant initialization.
   struct Literal {
     std::string_view text;
+    std::uint16_t flags = 0;
   };
-  constexpr explicit ShortText(Literal literal) noexcept : size_(literal.text.size()), inline_{} {
+  constexpr explicit ShortText(Literal literal) noexcept
+      : size_(literal.text.size()), inline_{}, flags_(literal.flags) {
     for (std::size_t i = 0; i < size_; ++i) inline_[i] = literal.text[i];
   }
   ShortText(const ShortText& other) { copy(other); }
@@ -115,6 +117,10 @@ class ShortText {
   [[nodiscard]] bool empty() const noexcept { return size_ == 0; }
   [[nodiscard]] char back() const noexcept { return data_[size_ - 1]; }
   [[nodiscard]] bool ends_with(char c) const noexcept { return size_ != 0 && back() == c; }
+
+  /// Returns the bits that the owner has attached to this text. Copies and moves keep them.
+  [[nodiscard]] std::uint16_t flags() const noexcept { return flags_; }
+  void add_flags(std::uint16_t flags) noexcept { flags_ |= flags; }
 
   TFPP_ALWAYS_INLINE void append(std::string_view text) {
     if (capacity_ - size_ < text.size()) [[unlikely]]
@@ -173,6 +179,7 @@ class ShortText {
 
   /// Copies `other` into this string, which must be empty.
   void copy(const ShortText& other) {
+    flags_ = other.flags_;
     if (other.size_ > inline_capacity || data_ != inline_) return append(other.view());
     // Copy the whole buffer: a constant size needs no branches.
     std::memcpy(inline_, other.data_, inline_capacity);
@@ -180,6 +187,7 @@ class ShortText {
   }
 
   void take(ShortText& other) noexcept {
+    flags_ = other.flags_;
     size_ = other.size_;
     if (other.data_ == other.inline_) {
       data_ = inline_;
@@ -204,6 +212,7 @@ class ShortText {
   // stalls on store forwarding when only the size has just been written.
   std::size_t size_ = 0;
   char inline_[inline_capacity];
+  std::uint16_t flags_ = 0;
 };
 
 }  // namespace tfpp::detail::text

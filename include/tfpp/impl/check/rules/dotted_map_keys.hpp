@@ -2,8 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/check/rules/rule_check.hpp>
-#include <tfpp/impl/language/grammar/provider_habits.hpp>
-#include <tfpp/impl/language/syntax/address/reference_steps.hpp>
+#include <tfpp/impl/language/syntax/address/dotted_keys.hpp>
 
 #include <cstddef>
 #include <string>
@@ -51,27 +50,9 @@ class DottedMapKeyCheck : public RuleCheck {
     return none;
   }
 
-  /// Without a schema, `tags` and `labels` are taken for maps if they are arguments of the resource
-  /// or of a nested block, as in `metadata[0].labels`. Elsewhere they may be objects.
-  static std::size_t likely_dotted_key(const ReferenceSteps& steps) {
-    for (std::size_t i = 0; i < steps.size(); ++i) {
-      const bool is_argument = steps.is_name(i) && (i == 0 || steps.is_key(i - 1));
-      if (is_argument && names_tags_or_labels(steps[i]) && steps.is_name(i + 1)) return i + 1;
-    }
-    return none;
-  }
-
   void report(const ValueReader& entry, const ReferenceSteps& steps, std::size_t key) {
-    const std::string_view text = text_in(entry);
-    const std::size_t begin = steps.node().begin_offset();
-    const std::string_view map = text.substr(begin, steps.end(key - 1) - begin);
-    const std::string_view rest =
-        text.substr(steps.end(key), steps.end(steps.size()) - steps.end(key));
-    problems_.add(
-        {rules::dotted_map_key,
-         joined({map, " is a map, so Terraform skips this entry and still plans the change. Write ",
-                 map, "[\"", steps[key], "\"]", rest, "."})},
-        part_of(entry), Severity::warning);
+    problems_.add({rules::dotted_map_key, dotted_key_advice(text_in(entry), steps, key)},
+                  part_of(entry), Severity::warning);
   }
 
   const Overrides& overrides_;

@@ -9,6 +9,7 @@
 #include <tfpp/impl/language/grammar/built_ins.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/impl/language/syntax/address/step_scanner.hpp>
+#include <tfpp/impl/language/syntax/interpolation_search.hpp>
 
 #include <cstddef>
 #include <string>
@@ -89,7 +90,7 @@ class ReferenceTextCheck : public RuleCheck {
     // Shell scripts may mean two dollar signs, but the variable of a policy does not.
     const std::size_t at = text.find("$${");
     if (at == std::string_view::npos) return;
-    const std::string_view braces = balanced(text.substr(at + 2, longest));
+    const std::string_view braces = balanced_braces(text.substr(at + 2, longest));
     if (braces.empty()) return;
     const std::size_t colon = text::identifier_end(braces, 1);
     if (colon + 1 < braces.size() && braces[colon] == ':' &&
@@ -98,40 +99,9 @@ class ReferenceTextCheck : public RuleCheck {
              "It keeps both dollar signs; in C++, text needs no escape, so write one.");
   }
 
-  /// Returns the first `${...}` or `%{if ...}` that seems to be meant for Terraform, if any.
   [[nodiscard]] std::string_view interpolation_in(std::string_view text) const {
-    for (std::size_t at = text.find('{', 1); at != std::string_view::npos;
-         at = text.find('{', at + 1)) {
-      const char sign = text[at - 1];
-      if (sign != '$' && sign != '%') continue;
-      const std::string_view braces = balanced(text.substr(at, 4 * longest));
-      if (braces.empty()) continue;
-      std::string_view inner = braces.substr(1, braces.size() - 2);
-      if (inner.starts_with('~')) inner.remove_prefix(1);
-      if (inner.ends_with('~')) inner.remove_suffix(1);
-      if (is_terraform_in_json(sign == '$' ? inner : operand_of(inner)))
-        return text.substr(at - 1, braces.size() + 1);
-    }
-    return {};
-  }
-
-  /// Returns `text` up to the brace that closes its first, or an empty string.
-  static std::string_view balanced(std::string_view text) noexcept {
-    std::size_t depth = 0;
-    for (std::size_t i = 0; i < text.size(); ++i) {
-      if (text[i] == '{') ++depth;
-      if (text[i] == '}' && --depth == 0) return text.substr(0, i + 1);
-    }
-    return {};
-  }
-
-  /// Returns the expression in `if EXPRESSION` or `for x in EXPRESSION`, or an empty string.
-  static std::string_view operand_of(std::string_view directive) noexcept {
-    while (directive.starts_with(' ')) directive.remove_prefix(1);
-    if (directive.starts_with("if ")) return directive.substr(3);
-    const std::size_t in = directive.find(" in ");
-    if (!directive.starts_with("for ") || in == std::string_view::npos) return {};
-    return directive.substr(in + 4);
+    return find_interpolation(
+        text, [this](std::string_view inner) { return is_terraform_in_json(inner); });
   }
 
   /// Like `is_terraform`, but also undoes the escapes that each serialization as JSON adds.

@@ -143,7 +143,7 @@ class HeldSubject {
       const Loaded file =
           built == files_.documents.end()
               ? load(files_.texts.at(path).str(), {.name = path})
-              : load(to_json(built->second), {.name = path, .syntax = Syntax::json});
+              : load(json_to_print(built->second), {.name = path, .syntax = Syntax::json});
       out.push_back({.path = path, .document = *file});
     }
     return out;

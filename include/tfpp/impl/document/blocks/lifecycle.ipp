@@ -19,7 +19,7 @@ TFPP_INLINE ActionTrigger& ActionTrigger::on_failure(ActionFailure reaction) TFP
 
 TFPP_INLINE Lifecycle& Lifecycle::ignore_changes(std::initializer_list<ValueView> attributes,
                                                  std::source_location where) TFPP_LIFETIMEBOUND {
-  return detail::with_collection(*this, "ignore_changes", detail::Elements{attributes}, where);
+  return ignore_changes(ValueView(detail::Elements{attributes}), where);
 }
 
 TFPP_INLINE Lifecycle& Lifecycle::postcondition(

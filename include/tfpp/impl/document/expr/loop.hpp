@@ -49,7 +49,7 @@ class Loop {
 
   /// Returns the loop as `%{ for v in xs }${v}%{ endfor }`. `content` is template source that must
   /// not end in a way that escapes the closing directive.
-  [[nodiscard]] Expr directive(std::string_view content);
+  [[nodiscard]] Expr directive(std::string_view content, Suspects suspects);
 
  private:
   static void print(text::ShortText& out, const ValueView& value);

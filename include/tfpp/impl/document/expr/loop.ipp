@@ -72,8 +72,9 @@ TFPP_INLINE Expr Loop::object() {
   return from_native(std::move(out), Precedence::primary);
 }
 
-TFPP_INLINE Expr Loop::directive(std::string_view content) {
+TFPP_INLINE Expr Loop::directive(std::string_view content, Suspects suspects) {
   result_ += content;
+  result_.add_flags(suspects);
   text::ShortText out("%{ for ");
   append_head(out, Lexer::Start::template_text);
   out += " }";
@@ -96,6 +97,8 @@ TFPP_INLINE void Loop::append_head(text::ShortText& out, Lexer::Start start) {
   out += value_name_.view();
   out += " in ";
   out += collection_.view();
+  for (const text::ShortText* part : {&collection_, &result_key_, &result_, &condition_})
+    out.add_flags(part->flags());
 }
 
 TFPP_INLINE void Loop::append_condition(text::ShortText& out) const {

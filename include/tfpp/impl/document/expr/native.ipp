@@ -70,18 +70,24 @@ TFPP_INLINE Expr to_expr(const SyntaxTree& tree, bool is_template) {
   return detail::from_native(std::move(out), operand_precedence(tree.root()));
 }
 
+inline Expr with_suspected_each(Expr e) {
+  if (e.view().text.find("each.") != std::string_view::npos)
+    ExprWriter::text(e).add_flags(Suspect::iterator);
+  return e;
+}
+
 }  // namespace detail
 
 TFPP_INLINE Expr expr(std::string_view native) {
   const ParsedSyntax parsed = parse_expression(native);
   if (!parsed.ok()) detail::fail_syntax("expression", native, parsed.problems());
-  return detail::to_expr(parsed.tree(), false);
+  return detail::with_suspected_each(detail::to_expr(parsed.tree(), false));
 }
 
 TFPP_INLINE Expr template_expr(std::string_view text) {
   const ParsedSyntax parsed = parse_template(text);
   if (!parsed.ok()) detail::fail_syntax("template", text, parsed.problems());
-  return detail::to_expr(parsed.tree(), true);
+  return detail::with_suspected_each(detail::to_expr(parsed.tree(), true));
 }
 
 TFPP_INLINE ParsedSyntax::ParsedSyntax(SyntaxTree tree, std::vector<SyntaxProblem> problems)

@@ -138,6 +138,7 @@ class NativePrinter final : public ValueSink {
   }
   void text(std::string_view value, bool verbatim) override {
     begin_element();
+    out_.add_flags(suspects_in(value, verbatim));
     if (verbatim) {
       append_quoted_template(out_, value);
     } else {
@@ -146,6 +147,7 @@ class NativePrinter final : public ValueSink {
   }
   void expression(ExprView value) override {
     begin_element();
+    out_.add_flags(value.suspects);
     const Precedence printed = append_native(out_, value.text, value.precedence, value.is_template,
                                              depth_ == 0 ? minimum_ : Precedence::conditional);
     if (depth_ == 0) precedence_ = printed;
@@ -159,12 +161,14 @@ class NativePrinter final : public ValueSink {
     verbatim ? keys_.add(depth_, ExprView{name, Precedence::primary, true})
              : keys_.add(depth_, name);
     append_key(out_, name, verbatim);
+    out_.add_flags(suspects_in(name, verbatim));
     end_key();
   }
   void key(ExprView name) override {
     begin_key();
     keys_.add(depth_, name);
     append_key(out_, name);
+    out_.add_flags(name.suspects);
     end_key();
   }
   void end_object() override {
@@ -239,9 +243,13 @@ struct NativePiecePrinter {
     append_native(out, digits, is_negative ? Precedence::unary : Precedence::primary, false,
                   minimum);
   }
-  void text(std::string_view value, bool /*verbatim*/) const { text::append_quoted(out, value); }
+  void text(std::string_view value, bool /*verbatim*/) const {
+    text::append_quoted(out, value);
+    out.add_flags(suspects_in(value));
+  }
   void expression(ExprView e) const {
     append_native(out, e.text, e.precedence, e.is_template, minimum);
+    out.add_flags(e.suspects);
   }
 };
 

@@ -38,6 +38,7 @@ inline bool takes_steps(const ExprView& e) noexcept {
 }
 
 inline void append_before_steps(text::ShortText& out, const ExprView& e) {
+  out.add_flags(e.suspects);
   if (takes_steps(e)) {
     out += e.text;
   } else {
@@ -74,6 +75,7 @@ TFPP_INLINE Expr to_expr(const ValueView& value) {
     // Store the string as a template, so that it can be spliced into other templates.
     detail::text::scan(*text);
     detail::text::append_template_escaped(out, *text);
+    out.add_flags(detail::suspects_in(*text));
     return detail::from_template(std::move(out));
   }
   detail::NativePrinter printer(out, Precedence::conditional);

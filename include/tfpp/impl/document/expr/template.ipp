@@ -30,6 +30,12 @@ inline bool strips_neighbors(std::string_view text) noexcept {
 
 TFPP_INLINE Template& Template::literal(std::string_view text) TFPP_LIFETIMEBOUND {
   alive_.check();
+  add_text(text);
+  text_.add_flags(detail::suspects_in(text));
+  return *this;
+}
+
+TFPP_INLINE void Template::add_text(std::string_view text) {
   const std::uint8_t needs = detail::text::scan(text);
   for (std::size_t at = detail::text::find_bare_return(text); at != std::string_view::npos;
        at = detail::text::find_bare_return(text)) {
@@ -39,7 +45,6 @@ TFPP_INLINE Template& Template::literal(std::string_view text) TFPP_LIFETIMEBOUN
     text.remove_prefix(at + 1);
   }
   add_literal(text, needs);
-  return *this;
 }
 
 TFPP_INLINE Template& Template::plain(std::string_view text) TFPP_LIFETIMEBOUND {
@@ -71,11 +76,13 @@ TFPP_INLINE void Template::Inserter::text(std::string_view value, bool verbatim)
   if (verbatim) {
     target_.insert_template(value);
   } else {
-    target_.literal(value);
+    target_.add_text(value);
+    target_.text_.add_flags(suspects_in(value, false));
   }
 }
 
 TFPP_INLINE void Template::Inserter::expression(ExprView value) {
+  target_.text_.add_flags(value.suspects);
   if (value.is_template) {
     target_.insert_template(value.text);
   } else {
@@ -116,6 +123,7 @@ TFPP_INLINE void Template::prepare_for_marker(char marker) {
   if (kept == text_.size()) return;
   const detail::text::ShortText run(text_.view().substr(kept));
   text_.truncate(kept);
+  text_.add_flags(detail::Suspect::text);
   text_ += "${\"";
   text_ += run.view();
   text_ += "\"}";
@@ -140,6 +148,7 @@ inline bool fill_simple_template(text::ShortText& out, std::string_view format,
   for (const ValueView* value = values; value != values + count; ++value) {
     if (const Expr* e = value->as_expr(); e != nullptr && !e->view().is_template) {
       longest += e->view().text.size();
+      out.add_flags(e->view().suspects);
     } else if (const auto* number = value->as_natural(); number == nullptr || *number >= 10'000) {
       return false;
     }
@@ -172,7 +181,8 @@ inline Expr as_string_template(Expr parts) {
   const ParsedSyntax parsed = parse_template(parts.view().text);
   const SyntaxKind kind = parsed.ok() ? parsed.tree().root().kind() : SyntaxKind::text;
   if (kind == SyntaxKind::text || kind == SyntaxKind::template_text) return parts;
-  return detail::from_template(text::ShortText(joined({"${\"\"}", parts.view().text})));
+  return Expr(ExprView{joined({"${\"\"}", parts.view().text}), Precedence::primary, true,
+                       parts.view().suspects});
 }
 
 TFPP_NOINLINE inline Expr fill_template(std::string_view format, bool is_plain,

@@ -111,6 +111,9 @@ class BodyStore : public ExpressionOperators {
   void add_to_list(const Name& name, std::initializer_list<ValueView> elements,
                    void (*check)(std::string_view) = nullptr);
 
+  /// Makes the elements of the list `name` suspect if they contain a dot.
+  void suspect_dotted_elements(const Name& name);
+
   /// Inserts a comment after the existing leading comments and before all other items.
   void comment(std::string_view text);
   /// Inserts a comment that holds a value instead of text.

@@ -7,6 +7,7 @@
 #include <tfpp/impl/document/model/data_for_blocks.hpp>
 #include <tfpp/impl/document/model/item_paths.hpp>
 #include <tfpp/impl/document/tape/loaded_file.hpp>
+#include <tfpp/impl/document/tape/tape_builder.hpp>
 
 #include <cstddef>
 #include <initializer_list>
@@ -174,6 +175,16 @@ void insert_comment(BodyStorage& body, Content content) {
     append_comment(body.open_tape(), content);
     body.commit_comment();
   });
+}
+
+TFPP_INLINE void BodyStore::suspect_dotted_elements(const Name& name) {
+  const ValueRef list = find_value(name);
+  if (!list || !list.may_hold_text(".")) return;
+  Tape& tape = storage().open_tape();
+  for (const ValueRef element : list.elements()) {
+    if ((element.is_text() || element.is_expression()) && element.may_hold_text("."))
+      TapeBuilder(tape).set_suspects(tape.offset_of(element), Suspect::text);
+  }
 }
 
 TFPP_INLINE void BodyStore::comment(std::string_view text) { insert_comment(storage(), text); }

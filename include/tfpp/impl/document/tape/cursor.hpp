@@ -7,9 +7,12 @@
 #include <tfpp/impl/base/text/key_text.hpp>
 #include <tfpp/impl/base/text/short_text.hpp>
 #include <tfpp/impl/base/text/text_scan.hpp>
+#include <tfpp/impl/document/expr/marks.hpp>
+#include <tfpp/impl/document/expr/suspects.hpp>
 #include <tfpp/impl/document/tape/node.hpp>
 #include <tfpp/impl/document/tape/node_range.hpp>
 
+#include <bit>
 #include <compare>
 #include <cstddef>
 #include <cstdint>
@@ -115,7 +118,8 @@ class ValueRef : public NodeRef {
   [[nodiscard]] bool is_true() const noexcept { return has(BooleanFlag::is_true); }
 
   [[nodiscard]] YamlNote yaml_note() const noexcept {
-    return tag() <= Tag::text ? static_cast<YamlNote>(read_node(at_).aux) : YamlNote::none;
+    return tag() <= Tag::text ? static_cast<YamlNote>(read_node(at_).aux & ~Suspect::any)
+                              : YamlNote::none;
   }
 
   /// Returns the text that YAML had for a number or bool, if its conversion to a string may give
@@ -147,11 +151,17 @@ class ValueRef : public NodeRef {
                                : text::KeyText::from_text(text());
   }
 
+  /// Returns what a string or expression is suspected of.
+  [[nodiscard]] Suspects suspects() const noexcept { return read_node(at_).aux & Suspect::any; }
+  [[nodiscard]] bool is_suspected_of(Suspects kind) const noexcept {
+    return (suspects() & kind) == kind;
+  }
+
   /// Returns whether this is an expression that is stored as template text.
   [[nodiscard]] bool is_template() const noexcept { return has(ExpressionFlag::is_template); }
   /// Returns the precedence of an expression.
   [[nodiscard]] Precedence precedence() const noexcept {
-    return static_cast<Precedence>(read_node(at_).aux);
+    return static_cast<Precedence>(read_node(at_).aux & ~Suspect::any);
   }
   /// Returns whether the values have one tag, and agree in `is_verbatim` and `is_template`.
   [[nodiscard]] bool has_form_of(ValueRef other) const noexcept {
@@ -410,16 +420,18 @@ class Items : public NodeRange<ItemRef> {
   [[nodiscard]] bool may_hold_text(std::string_view part) const noexcept {
     return bytes().find(part) != std::string_view::npos;
   }
-  /// The same, for a `part` whose first two bytes are rare in text. A tape also holds addresses, in
-  /// which one of these bytes may be frequent, so this searches for the two in turn.
-  [[nodiscard]] bool may_hold_rare_text(std::string_view part) const noexcept {
-    std::size_t start = 0;
-    for (std::size_t sought = 0;; sought = 1 - sought) {
-      const std::size_t found = bytes().find(part[sought], start + sought);
-      if (found == std::string_view::npos) return false;
-      start = found - sought;
-      if (bytes().substr(start++).starts_with(part)) return true;
+  /// Returns false if no string or expression is suspect or holds a mark. This searches for one
+  /// rare byte, which is several times faster than visiting the nodes.
+  [[nodiscard]] bool may_hold_marks_or_suspects() const noexcept {
+    constexpr std::size_t in_header = std::endian::native == std::endian::little ? 3 : 0;
+    const std::string_view all = bytes();
+    for (std::size_t at = in_header; (at = all.find(any_mark[0], at)) != std::string_view::npos;
+         ++at) {
+      const Tag tag = read_node(all.data() + at - in_header).tag;
+      if (tag == Tag::text || tag == Tag::expression || all.substr(at).starts_with(any_mark))
+        return true;
     }
+    return false;
   }
 
   // The parts of this range around one of its items. A null `item` stands for the end.

@@ -183,8 +183,8 @@ struct Node {
   std::uint8_t flags = 0;
   /// Depends on the tag:
   /// - list, object: the nesting depth
-  /// - expression: the precedence
-  /// - boolean, number, text: a `YamlNote`
+  /// - expression: the precedence, and its `Suspects`
+  /// - boolean, number, text: a `YamlNote`; for a text, also its `Suspects`
   /// - argument: the reading in the low byte, 8 bits of the name's hash in the high byte
   /// - block: the number of labels
   /// - comment: the kind of its `CommentOrigin`

@@ -44,7 +44,9 @@ enum class EncodeMode : std::uint8_t {
 
 inline Node expression_node(ExprView value, std::uint32_t size) noexcept {
   const std::uint8_t flags = value.is_template ? ExpressionFlag::is_template : std::uint8_t{0};
-  return {Tag::expression, flags, static_cast<std::uint16_t>(value.precedence), size};
+  return {Tag::expression, flags,
+          static_cast<std::uint16_t>(static_cast<unsigned>(value.precedence) | value.suspects),
+          size};
 }
 
 /// Appends individual scalars, expressions and keys to a tape.
@@ -60,10 +62,10 @@ class PieceEncoder {
   void number(std::string_view digits) {
     tape_.append(Node{Tag::number, raw_flag(), 0, node_size(digits.size())}, digits);
   }
-  void text(std::string_view value, bool is_verbatim) {
+  void text(std::string_view value, bool is_verbatim, bool finds_suspects = true) {
     const Node node{Tag::text, 0, 0, node_size(value.size())};
     if (!is_verbatim && mode_ != EncodeMode::raw) [[likely]]
-      return tape_.append_scanned(node, value);
+      return tape_.append_scanned(node, value, finds_suspects);
     tape_.append_scanned<text::json_escape>({node.tag, ValueFlag::verbatim, 0, node.size}, value);
   }
   void expression(ExprView value) {
@@ -77,7 +79,8 @@ class PieceEncoder {
 
   /// Appends an object key and returns its `text::hash`.
   std::uint32_t key(const text::KeyText& name) {
-    if (!name.is_static() || (mode_ == EncodeMode::raw && !name.is_marked())) {
+    if (!name.is_static() || (name.needs() & text::template_escape) != 0 ||
+        (mode_ == EncodeMode::raw && !name.is_marked())) {
       text(name.view(), false);
       return name.hash();
     }
@@ -101,12 +104,14 @@ class PieceEncoder {
           name.text, name.is_template ? Lexer::Start::template_text : Lexer::Start::expression);
       const SyntaxKind kind = parsed.ok() ? parsed.tree().root().kind() : SyntaxKind::template_text;
       if (kind == SyntaxKind::text) {
-        text(parsed.tree().root().text(), false);
+        text(parsed.tree().root().text(), false, name.suspects != 0);
         return text::hash(parsed.tree().root().text());
       }
       if (name.is_template && kind != SyntaxKind::template_text) {
         const Expr inner = to_expr(parsed.tree(), false);
-        expression(inner.view());
+        ExprView view = inner.view();
+        view.suspects = name.suspects;
+        expression(view);
         return text::hash(inner.view().text);
       }
     }

@@ -24,7 +24,9 @@ class TapeBuilder {
   // Values and keys.
 
   void null() { PieceEncoder(tape_, EncodeMode::any).null(); }
-  void text(std::string_view value) { PieceEncoder(tape_, EncodeMode::any).text(value, false); }
+  void text(std::string_view value) {
+    PieceEncoder(tape_, EncodeMode::any).text(value, false, /*finds_suspects=*/false);
+  }
   /// Appends a string or an expression that has the form of `model` and the characters `value`.
   void text_like(ValueRef model, std::string_view value) {
     Node node = read_node(model.first_byte());
@@ -132,6 +134,13 @@ class TapeBuilder {
   /// See `BlockFlag::may_be_unfinished`.
   void mark_exempt(std::size_t at) noexcept {
     add_flag(tape_.bytes_at(at), BlockFlag::may_be_unfinished);
+  }
+
+  /// Replaces what the string or expression at `at` is suspected of.
+  void set_suspects(std::size_t at, Suspects suspects) noexcept {
+    Node node = read_node(tape_.bytes_at(at));
+    node.aux = static_cast<std::uint16_t>((node.aux & ~Suspect::any) | suspects);
+    write_node(tape_.bytes_at(at), node);
   }
 
   void set_in_array(std::size_t at, bool is_in_array) noexcept {

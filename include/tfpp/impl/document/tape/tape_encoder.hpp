@@ -14,7 +14,7 @@
 namespace tfpp::detail {
 
 inline ExprView expression_of(ValueRef value) noexcept {
-  return {value.text(), value.precedence(), value.is_template()};
+  return {value.text(), value.precedence(), value.is_template(), value.suspects()};
 }
 
 inline void emit_key(ValueSink& sink, ValueRef key) {
@@ -23,6 +23,7 @@ inline void emit_key(ValueSink& sink, ValueRef key) {
   } else if (key.is_filled_content()) {
     sink.key(key.as_key());
   } else {
+    const NoSuspects as_stored(sink, key.suspects() == 0);
     sink.key(key.text(), key.is_verbatim());
   }
 }
@@ -34,8 +35,10 @@ inline void emit_node(ValueSink& sink, ValueRef value) {
       return sink.boolean(value.is_true());
     case Tag::number:
       return sink.number(value.text());
-    case Tag::text:
+    case Tag::text: {
+      const NoSuspects as_stored(sink, value.suspects() == 0);
       return sink.text(value.text(), value.is_verbatim());
+    }
     case Tag::expression:
       return sink.expression(expression_of(value));
     case Tag::list:
@@ -124,7 +127,7 @@ class TapeEncoder final : public ValueSink {
   }
   void text(std::string_view value, bool is_verbatim) override {
     begin_value();
-    pieces_.text(value, is_verbatim);
+    pieces_.text(value, is_verbatim, finds_suspects());
   }
   void expression(ExprView value) override {
     begin_value();
@@ -138,7 +141,7 @@ class TapeEncoder final : public ValueSink {
   void key(std::string_view name, bool is_verbatim) override {
     begin_key();
     const std::size_t at = tape_.size();
-    pieces_.text(name, is_verbatim);
+    pieces_.text(name, is_verbatim, finds_suspects());
     top().keys.add(tape_, at, text::hash(name));
   }
   void key(const text::KeyText& name) override {

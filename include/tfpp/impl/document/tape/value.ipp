@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/impl/document/tape/tape_encoder.hpp>
 #include <tfpp/impl/document/tape/value_comments.hpp>
 #include <tfpp/value.hpp>
@@ -157,4 +158,20 @@ TFPP_INLINE StoredList::StoredList(std::initializer_list<ValueView> elements) {
 }
 
 }  // namespace detail
+namespace detail {
+
+inline void clear_suspects(Tape& tape, ValueRef value) noexcept {
+  if (value.is_text() || value.is_expression())
+    TapeBuilder(tape).set_suspects(tape.offset_of(value), 0);
+  for (const ValueRef part : value.parts()) clear_suspects(tape, part);
+}
+
+}  // namespace detail
+
+TFPP_INLINE Value as_is(const ValueView& value) {
+  Value out(value);
+  if (!out.tape_.empty()) detail::clear_suspects(out.tape_, out.node());
+  return out;
+}
+
 }  // namespace tfpp

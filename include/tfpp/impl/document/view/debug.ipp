@@ -16,7 +16,7 @@ namespace tfpp::detail {
 inline std::string text_of_object(std::string_view type, const void* object) {
   // An override file needs no argument, so a document that is not finished prints too.
   if (type == "Document")
-    return to_json(*static_cast<const Document*>(object), {.override_file = true});
+    return json_to_print(*static_cast<const Document*>(object), {.override_file = true});
   if (type == "BodyStore") return body_text(*static_cast<const BodyStore*>(object));
   if (type == "StoredValue") return to_native(*static_cast<const StoredValue*>(object));
   if (type == "Expr") return to_native(*static_cast<const Expr*>(object));

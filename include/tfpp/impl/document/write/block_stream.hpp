@@ -7,7 +7,7 @@
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/write/json_writer.hpp>
 #include <tfpp/impl/document/write/key_of_block.hpp>
-#include <tfpp/impl/document/write/stray_marks.hpp>
+#include <tfpp/impl/document/write/mistakes.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -74,7 +74,7 @@ class BlockStream {
   }
 
   void add(const BodyStore& block) {
-    if (block.is_block()) check_unmarked(block.node());
+    if (block.is_block()) check_writable(block.node());
     start(block.describe());
     const grammar::BlockType& row = top_level_row(FileKind::configuration, block);
     current_.truncate(0);

@@ -4,6 +4,7 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/output.hpp>
 #include <tfpp/impl/base/replacement_file.hpp>
+#include <tfpp/impl/document/write/mistakes.hpp>
 #include <tfpp/save.hpp>
 
 #include <cstddef>
@@ -56,6 +57,7 @@ TFPP_INLINE bool save_document(const Document& document, const std::string& path
   if (const std::string& loss = DocumentAccess::loss(document); !loss.empty())
     fail({"cannot save ", path, ": ", loss});
   check_file_name(path, document.kind(), options);
+  check_writable(document);
   WriteOptions write = options.write;
   write.override_file = write.override_file || options.override_file;
   ReplacementFile file(path);

@@ -20,8 +20,10 @@ inline void check_unmarked(BlockRef block) {
         "there, or use Scope::resolve"});
 }
 
-inline void check_unmarked(const Document& document) {
-  if (tape_of(document).items().may_hold_rare_text(any_mark))
+/// Returns false if the search has also shown that nothing in `document` is suspect.
+inline bool check_unmarked(const Document& document) {
+  const bool has_any = tape_of(document).items().may_hold_marks_or_suspects();
+  if (has_any)
     for (const BlockTree::Entry& entry : tree_of(document).entries())
       check_unmarked(block_of(document, entry));
   for (const ItemRef item : header_of(document).items())
@@ -29,6 +31,7 @@ inline void check_unmarked(const Document& document) {
       fail(
           {"a file's own values cannot use Scope::inner, Scope::outer or a loop variable outside "
            "its loop"});
+  return has_any;
 }
 
 }  // namespace tfpp::detail

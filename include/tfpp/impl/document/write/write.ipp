@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/write/json_writer.hpp>
+#include <tfpp/impl/document/write/mistakes.hpp>
 #include <tfpp/impl/document/write/stray_marks.hpp>
 #include <tfpp/write.hpp>
 
@@ -35,7 +36,6 @@ TFPP_INLINE void write_json(Output& out, const Document& document, const WriteOp
     for_terraform.target = Target();
     return write_json(out, document, for_terraform);
   }
-  check_unmarked(document);
   Access::with(options.schemas, document, [&](const Document& written) {
     if (write_as_loaded(out, written, options, Syntax::json)) return;
     JsonWriter writer(out, options);
@@ -47,6 +47,7 @@ TFPP_INLINE void write_json(Output& out, const Document& document, const WriteOp
 
 TFPP_INLINE void write_json_chunks(ChunkWriter write, const Document& document,
                                    const WriteOptions& options) {
+  check_writable(document);
   // The shares make any change other than an append move the tape.
   const TapeShare shares[] = {tape_of(document).share(), header_of(document).share()};
   const Items before[] = {tape_of(document).items(), header_of(document).items()};
@@ -61,14 +62,23 @@ TFPP_INLINE void write_json_chunks(ChunkWriter write, const Document& document,
   out.flush();
 }
 
+inline std::string json_of(const Document& document, const WriteOptions& options) {
+  // Pretty output is about as large as the tape. Excess capacity is cheap, as it is never touched.
+  StringOutput out(tape_of(document).size() + tape_of(document).size() / 4 + 256);
+  write_json(out, document, options);
+  return out.take();
+}
+
+TFPP_INLINE std::string json_to_print(const Document& document, const WriteOptions& options) {
+  check_unmarked(document);
+  return json_of(document, options);
+}
+
 }  // namespace detail
 
 TFPP_INLINE std::string to_json(const Document& document, const WriteOptions& options) {
-  // Pretty output is about as large as the tape. Excess capacity is cheap, as it is never touched.
-  detail::StringOutput out(detail::tape_of(document).size() + detail::tape_of(document).size() / 4 +
-                           256);
-  detail::write_json(out, document, options);
-  return out.take();
+  detail::check_writable(document);
+  return detail::json_of(document, options);
 }
 
 }  // namespace tfpp

@@ -5,6 +5,7 @@
 #include <tfpp/body.hpp>
 #include <tfpp/impl/document/tape/list_views.hpp>
 #include <tfpp/impl/document/write/assumed_blocks.hpp>
+#include <tfpp/impl/document/write/suspect_syntax.hpp>
 #include <tfpp/impl/files/convert/cpp_classes.hpp>
 #include <tfpp/impl/files/convert/cpp_types.hpp>
 #include <tfpp/impl/files/convert/cpp_values.hpp>
@@ -362,6 +363,8 @@ class BlockTranslator {
   [[nodiscard]] Pieces parameters_of(const UntypedClass& type, std::string_view name, ValueRef at,
                                      grammar::Reading reading) const {
     using enum grammar::Reading;
+    // Only `set` takes such an entry.
+    if (name == "ignore_changes" && has_dotted_key(at)) return {};
     switch (reading) {
       case literal_string:
       case literal_identifier:
@@ -388,6 +391,12 @@ class BlockTranslator {
       default:
         return {values_.value(at, reading)};
     }
+  }
+
+  static bool has_dotted_key(ValueRef entries) {
+    for (const ValueRef entry : entries.elements())
+      if (!entry.is_compound() && !advice_on_dotted_key(entry.text()).empty()) return true;
+    return false;
   }
 
   [[nodiscard]] Pieces type_of(std::string_view text) const {

@@ -103,7 +103,8 @@ class Program {
     const Source& source = DocumentAccess::source(document);
     try {
       return source.syntax == Syntax::json &&
-             (!source.is_loaded || to_json(document, {.target = source.target}) == source.text);
+             (!source.is_loaded ||
+              json_to_print(document, {.target = source.target}) == source.text);
     } catch (const Error&) {
       return false;
     }
@@ -170,7 +171,11 @@ class Program {
 
   void translate(File& file) {
     const Document& document = file.loaded.document;
-    CodeScope scope([&](const std::string& address) { return find(address, file); }, parameters_);
+    const auto is_declared = [this](const LeadingNames& start) {
+      return objects_.contains(start.address());
+    };
+    CodeScope scope([&](const std::string& address) { return find(address, file); }, is_declared,
+                    parameters_);
     const BlockTranslator untyped(ValueTranslator(scope, file.keeps_spelling));
     const auto add_item = [&](const CommentedItem& at) {
       file.statements.push_back({untyped.item({}, at)});
@@ -183,6 +188,7 @@ class Program {
         [&](std::uint32_t entry) {
           Unit& unit = units_[file.first_unit + entry];
           scope.forget(0);
+          scope.enter(node_of(unit.block));
           std::optional<std::string> code;
           if (unit.typed != nullptr)
             code =

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/document/write/suspect_syntax.hpp>
 #include <tfpp/impl/files/convert/cpp_text.hpp>
 
 #include <algorithm>
@@ -19,7 +20,8 @@ namespace tfpp::detail::cpp {
 inline bool hides_a_name(const std::string& name) {
   // The library's names, and the global variables of the C library.
   constexpr std::string_view visible =
-      "call cond data declared doc entry ephemeral expand expr for_list for_map grouped local "
+      "as_is call cond data declared doc entry ephemeral expand expr for_list for_map grouped "
+      "local "
       "module "
       "number opentofu raw resource self template_expr terraform tmpl to_expr type var where "
       "daylight environ optarg opterr optind optopt signgam timezone tzname";
@@ -56,9 +58,28 @@ class CodeScope {
     bool is_in_text = false;
   };
 
+  /// @param is_declared must outlive the scope
   /// @param parameters receives the names of iterators; must outlive the scope
-  CodeScope(FindObject find, NameSet& parameters)
-      : find_(std::move(find)), parameters_(&parameters) {}
+  CodeScope(FindObject find, IsDeclared is_declared, NameSet& parameters)
+      : find_(std::move(find)), is_declared_(is_declared), parameters_(&parameters) {}
+
+  /// Sets the top-level block that is being translated.
+  void enter(BlockRef block) noexcept { block_ = block; }
+
+  /// Returns whether writing might take a string or expression for a mistake, if C++ builds it.
+  [[nodiscard]] bool looks_like_mistake(ValueRef value, grammar::Reading reading) const {
+    if (!block_ || !takes_data(reading)) return false;
+    if (!address_in_text_of(value, is_declared_).empty()) return true;
+    if (value.is_text()) return false;
+    bool is_found = has_stray_dollar(value.text());
+    if (const ParsedSyntax parsed = syntax_of(value); parsed.ok()) {
+      for_each_node(parsed.tree(), [&](const SyntaxNode& node) {
+        is_found = is_found || compares_string_key(node, block_) ||
+                   (node.kind() == SyntaxKind::reference && hides_iterator(node.text()));
+      });
+    }
+    return is_found;
+  }
 
   [[nodiscard]] std::optional<CodeObject> object(std::string_view address) {
     std::optional<CodeObject> found = find_(std::string(address));
@@ -110,6 +131,12 @@ class CodeScope {
   }
 
  private:
+  [[nodiscard]] bool hides_iterator(std::string_view name) const {
+    int count = name == "each" && block_.items().argument("for_each") ? 1 : 0;
+    for (const Binding& one : bindings_) count += one.is_iterator && one.name == name ? 1 : 0;
+    return count > 1;
+  }
+
   [[nodiscard]] std::vector<std::size_t>::const_iterator after(std::size_t since) const {
     return uses_.begin() + static_cast<std::ptrdiff_t>(since);
   }
@@ -118,6 +145,8 @@ class CodeScope {
   }
 
   FindObject find_;
+  IsDeclared is_declared_;
+  BlockRef block_{};
   NameSet* parameters_;
   std::vector<Binding> bindings_{};
   /// 0 for an object, and 1 more than its index for a binding.

@@ -45,30 +45,8 @@ class ValueTranslator {
         return role == Part::key ? key(part, reading) : value(part, reading, role == Part::braced);
       });
     }
-    const std::string_view text = at.text();
-    const bool is_raw = at.is_verbatim() && text::has_template_markers(text);
-    if (is_native(reading)) return traversal(text, reading);
-    if (at.is_text()) return is_raw ? called("raw", {literal(text)}) : literal(text);
-    const bool is_template_text = at.is_template();
-    const ParsedSyntax parsed = is_template_text ? parse_template(text) : parse_expression(text);
-    if (!parsed.ok() ||
-        (keeps_spelling_ && to_expr(parsed.tree(), is_template_text).view().text != text))
-      return called("raw", {json(at, reading)});
-    // The builder would take this text for a placeholder of a loop variable.
-    const bool is_kept = text.find(loop_mark) != std::string_view::npos;
-    const InnerComments comments(
-        text, is_template_text ? Lexer::Start::template_text : Lexer::Start::expression);
-    const std::size_t mark = scope_->mark();
-    std::optional<std::string> code =
-        is_kept ? std::nullopt : ExpressionTranslator(*scope_, comments).whole(parsed.tree());
-    if (code && comments.are_in(keeps_spelling_ ? "" : *code)) return std::move(*code);
-    scope_->forget(mark);
-    // Of the functions that take source text, only `raw` keeps its comments.
-    if (!comments.are_in(""))
-      return called("raw",
-                    {is_template_text ? literal(text) : source_literal(joined({"${", text, "}"}))});
-    return is_template_text ? called("template_expr", {literal(text)})
-                            : called("expr", {source_literal(text)});
+    const std::string code = scalar(at, reading);
+    return scope_->looks_like_mistake(at, reading) ? called("as_is", {code}) : code;
   }
 
   /// Returns the elements of a list in bare braces.
@@ -105,6 +83,34 @@ class ValueTranslator {
     return comments_ == nullptr ? ItemComments() : comments_->on(item);
   }
 
+  /// Translates a string or an expression.
+  [[nodiscard]] std::string scalar(ValueRef at, grammar::Reading reading) const {
+    const std::string_view text = at.text();
+    const bool is_raw = at.is_verbatim() && text::has_template_markers(text);
+    if (is_native(reading)) return traversal(text, reading);
+    if (at.is_text()) return is_raw ? called("raw", {literal(text)}) : literal(text);
+    const bool is_template_text = at.is_template();
+    const ParsedSyntax parsed = is_template_text ? parse_template(text) : parse_expression(text);
+    if (!parsed.ok() ||
+        (keeps_spelling_ && to_expr(parsed.tree(), is_template_text).view().text != text))
+      return called("raw", {json(at, reading)});
+    // The builder would take this text for a placeholder of a loop variable.
+    const bool is_kept = text.find(loop_mark) != std::string_view::npos;
+    const InnerComments comments(
+        text, is_template_text ? Lexer::Start::template_text : Lexer::Start::expression);
+    const std::size_t mark = scope_->mark();
+    std::optional<std::string> code =
+        is_kept ? std::nullopt : ExpressionTranslator(*scope_, comments).whole(parsed.tree());
+    if (code && comments.are_in(keeps_spelling_ ? "" : *code)) return std::move(*code);
+    scope_->forget(mark);
+    // Of the functions that take source text, only `raw` keeps its comments.
+    if (!comments.are_in(""))
+      return called("raw",
+                    {is_template_text ? literal(text) : source_literal(joined({"${", text, "}"}))});
+    return is_template_text ? called("template_expr", {literal(text)})
+                            : called("expr", {source_literal(text)});
+  }
+
   /// Translates anything but a string or expression.
   template <class Translate>
   [[nodiscard]] std::string structure(ValueRef at, bool is_braced,
@@ -128,6 +134,8 @@ class ValueTranslator {
   }
 
   [[nodiscard]] std::string key(ValueRef at, grammar::Reading reading) const {
+    if (at.is_text() && scope_->looks_like_mistake(at, reading))
+      return called("as_is", {called("to_expr", {literal(at.text())})});
     if (at.is_text()) return literal(at.text());
     // A key is text or an `Expr`, never a block.
     const std::optional<CodeObject> object = scope_->object(at.text());

@@ -4,8 +4,8 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/load_record.hpp>
 #include <tfpp/impl/document/write/block_check.hpp>
+#include <tfpp/impl/document/write/mistakes.hpp>
 #include <tfpp/impl/document/write/native_spelling.hpp>
-#include <tfpp/impl/document/write/stray_marks.hpp>
 #include <tfpp/impl/files/json/source_text.hpp>
 #include <tfpp/impl/files/load/summaries.hpp>
 #include <tfpp/impl/files/rewrite/document_rewriter.hpp>
@@ -80,7 +80,7 @@ TFPP_INLINE Formatted format_hcl(std::string_view text, const std::string& name)
 
 TFPP_INLINE std::string rewrite(std::string_view text, const Document& document,
                                 const LoadOptions& options) {
-  detail::check_unmarked(document);
+  detail::check_writable(document);
   if (!options.override_file.value_or(detail::is_override_name(options.name)))
     detail::check_loaded_blocks(document);
   const detail::Source source{.name = options.name,

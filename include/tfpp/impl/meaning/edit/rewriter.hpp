@@ -18,7 +18,7 @@
 /// Copies blocks while replacing names and references in them.
 namespace tfpp::detail {
 
-/// What a `Scope` tells lint about a block, as pairs of addresses:
+/// What a `Scope` records about a block, as pairs of addresses:
 /// - `{a, b}`: the block refers to `a`, but the program may mean `b` if that is declared.
 /// - `{a, ""}`: the program knows the block as `a`, without the prefix.
 /// - `{"", b}`: `Scope::resolve` returned `b` for that name before the block was added.
@@ -32,6 +32,12 @@ inline constexpr std::string_view former_name_note = "from";
 inline constexpr std::string_view inner_note = "inner";
 inline constexpr std::string_view added_local_note = "added";
 inline constexpr std::string_view orphaned_local_note = "orphaned";
+
+inline ScopeNotes notes_of(BlockRef block) {
+  ScopeNotes notes;
+  for (const auto [used, other] : block.notes()) notes.emplace(used.text(), other.text());
+  return notes;
+}
 
 /// Returns whether `render_template` has made a top-level block.
 inline bool is_rendered(BlockRef block) {

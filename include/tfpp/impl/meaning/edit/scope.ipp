@@ -8,6 +8,7 @@
 #include <tfpp/impl/language/syntax/address/instance_address.hpp>
 #include <tfpp/impl/meaning/edit/document_editor.hpp>
 #include <tfpp/impl/meaning/edit/rewriter.hpp>
+#include <tfpp/impl/meaning/edit/scope_mistakes.hpp>
 #include <tfpp/scope.hpp>
 
 #include <algorithm>
@@ -278,12 +279,6 @@ class ScopeAddition {
     return true;
   }
 
-  static ScopeNotes notes_of(BlockRef block) {
-    ScopeNotes notes;
-    for (const auto [used, other] : block.notes()) notes.emplace(used.text(), other.text());
-    return notes;
-  }
-
   static std::string description(BlockRef block) {
     return block.label_count() == 0 ? describe_with_place(block) : describe_block(block);
   }
@@ -380,6 +375,7 @@ TFPP_INLINE Scope::Scope(Document& document, Scope* parent, std::string_view nam
           detail::joined({parent == nullptr ? "" : std::string_view(parent->prefix_), name, "_"})) {
   if (!detail::text::is_identifier(name))
     detail::fail({"\"", name, "\" cannot name a scope: it is not an identifier"});
+  TFPP_ATOMIC_STORE(detail::scope_mistake_finder, &detail::ScopeMistakes::find);
 }
 
 TFPP_INLINE std::string Scope::mark(bool is_inner) const {
@@ -393,6 +389,40 @@ TFPP_INLINE Expr Scope::marked(const ValueView& value, bool is_inner) const {
     const bool is_marked = used.address.name.find(detail::scope_mark) != std::string::npos;
     return used.address.kind > AddressKind::module || is_marked ? nullptr : &text;
   });
+}
+
+TFPP_INLINE Document Scope::marked(const Document& component) const {
+  using namespace detail;
+  std::set<std::string> own;
+  for (const BlockTree::Entry& entry : tree_of(component).entries())
+    for (std::string& address : declared_by(block_of(component, entry)))
+      own.insert(std::move(address));
+  Document out = component;
+  DocumentEditor(out).rebuild([&](BlockRef block, std::uint32_t, Tape& tape) {
+    // A former name is not declared, and it is the component's own all the same.
+    const bool has_former_name =
+        block.row() == grammar::moved_block || block.row() == grammar::removed_block;
+    const ValueRef from = has_former_name ? block.items().value("from") : ValueRef();
+    const auto replace = [&](std::string_view text, auto... context) -> std::optional<std::string> {
+      const bool is_former = from && !from.is_compound() && text.data() == from.text().data();
+      std::string result;
+      std::size_t done = 0;
+      for (const Reference& used : references_in(text, context...)) {
+        const std::string address = used.address.text();
+        if (is_former ? address.find(scope_mark) != std::string::npos : !own.contains(address))
+          continue;
+        result.append(text, done, used.begin - done)
+            .append(address)
+            .append(mark(/*is_inner=*/true));
+        done = used.end;
+      }
+      return done == 0 ? std::nullopt : std::optional(result.append(text.substr(done)));
+    };
+    const ScopeNotes notes = notes_of(block);
+    BlockRewriter(tape, replace).write(block, {.notes = &notes});
+    return DocumentEditor::Fate::rewritten;
+  });
+  return out;
 }
 
 TFPP_INLINE std::string Scope::prefixed(std::string address) const {

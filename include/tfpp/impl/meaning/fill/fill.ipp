@@ -3,6 +3,7 @@
 
 #include <tfpp/fill.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/write/mistakes.hpp>
 #include <tfpp/impl/meaning/edit/document_editor.hpp>
 #include <tfpp/impl/meaning/fill/block_filler.hpp>
 #include <tfpp/impl/meaning/fill/conversion_trial.hpp>
@@ -28,6 +29,7 @@ inline ValueReader members_for(std::string_view function, const Value& values) {
 
 TFPP_INLINE Document render_template(const Document& model, const ValueView& values) {
   const Value stored(values);
+  detail::reject_references_in_text("render_template", detail::node_of(stored));
   detail::TemplateInputs inputs(model, detail::members_for("render_template", stored));
   const detail::HiddenLibraries hidden;
   return detail::TemplateRenderer(model, inputs).render();
@@ -36,6 +38,7 @@ TFPP_INLINE Document render_template(const Document& model, const ValueView& val
 TFPP_INLINE void fill_variables(Document& document, const ValueView& values) {
   using Fate = detail::DocumentEditor::Fate;
   const Value stored(values);
+  detail::reject_references_in_text("fill_variables", detail::node_of(stored));
   detail::FilledVariables variables(document);
   for (const ObjectMember& member : detail::members_for("fill_variables", stored).members())
     variables.add(member);

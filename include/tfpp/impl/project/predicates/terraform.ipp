@@ -174,6 +174,7 @@ TFPP_INLINE testing::TerraformVerdict validate_roots(const Project& project,
   const std::vector<std::string> roots = Coverage(assembly).all_roots(assembly);
   if (roots.empty()) return {false, "cannot tell, because the project has no roots"};
   require_own_states(assembly.backends(), assembly.saved_in());
+  assembly.reject_mistakes();
   Staging staging(assembly, options.save.write);
   bool has_passed = true;
   std::string message;

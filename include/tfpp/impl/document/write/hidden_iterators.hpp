@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/document/model/generated_content.hpp>
 
 #include <cstddef>
 #include <string_view>
-#include <vector>
 
 namespace tfpp::detail {
 
@@ -13,10 +13,12 @@ namespace tfpp::detail {
 /// object: an `Iterator`, or `each`.
 class HiddenIterators {
  public:
-  HiddenIterators() = default;
   explicit HiddenIterators(BlockRef block) : has_each_(block.items().argument("for_each")) {
     for_each_content(block.items(), [&](const GeneratedContent& one) { all_.push_back(one); });
   }
+
+  /// Returns true if the block has no `dynamic` block.
+  [[nodiscard]] bool empty() const noexcept { return all_.empty(); }
 
   /// Returns whether `name` means the element of the block's own `for_each`.
   [[nodiscard]] bool is_each(std::string_view name) const noexcept {
@@ -48,8 +50,8 @@ class HiddenIterators {
   }
 
   bool has_each_ = false;
-  std::vector<GeneratedContent> all_{};
-  std::vector<GeneratedContent> open_{};
+  PlainArray<GeneratedContent> all_{};
+  PlainArray<GeneratedContent> open_{};
   std::size_t next_ = 0;
 };
 

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/document.hpp>
+#include <tfpp/impl/base/compiler.hpp>
+#include <tfpp/impl/base/function_ref.hpp>
+#include <tfpp/impl/document/tape/cursor.hpp>
+
+#include <source_location>
+#include <span>
+#include <string_view>
+
+/// The mistakes in building a document that would give a valid file with the wrong meaning, such as
+/// the string `"web-${var.env}"`. Writing throws for them, and `check` reports them as errors.
+/// Comparing and printing ignore them.
+namespace tfpp::detail {
+
+struct Mistake {
+  /// The id of the rule, which a comment `tfpp:ignore` may name.
+  std::string_view rule;
+  /// The top-level block, and the place in it.
+  BlockRef block;
+  NodeRef node;
+  /// Sentences that say what is wrong, and what to write.
+  std::string_view detail;
+};
+
+/// The files of one module.
+using ModuleDocuments = std::span<const Document* const>;
+using MistakeSink = FunctionRef<void(const Document&, const Mistake&)>;
+
+/// Calls `found` for each mistake in `module` that no comment silences.
+void find_mistakes(ModuleDocuments module, MistakeSink found);
+
+/// Finds the mistakes that concern a `Scope`. The first scope sets it, so that programs without one
+/// do not compile that search. Use `TFPP_ATOMIC_LOAD` and `TFPP_ATOMIC_STORE`.
+TFPP_VISIBLE inline constinit void (*scope_mistake_finder)(ModuleDocuments, MistakeSink) = nullptr;
+
+/// Returns the C++ line of the innermost argument or block around `node` that the program built.
+/// It is empty if there is none.
+std::source_location line_around(ItemRef item, NodeRef node) noexcept;
+
+/// Throws `Error` for the first mistake in `module`.
+void reject_mistakes(ModuleDocuments module);
+/// Throws `Error` if `document` has a mistake or a marked name; see marks.hpp.
+void check_writable(const Document& document);
+/// The same for a top-level block, without knowing what its module declares.
+void check_writable(BlockRef block);
+/// Throws `Error` if a string in `values` has a reference. `call` receives them.
+void reject_references_in_text(std::string_view call, ValueRef values);
+
+}  // namespace tfpp::detail
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/write/mistakes.ipp>
+#endif

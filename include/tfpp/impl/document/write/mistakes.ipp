@@ -1,0 +1,223 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/model/block_place.hpp>
+#include <tfpp/impl/document/model/ignore_comments.hpp>
+#include <tfpp/impl/document/write/hidden_iterators.hpp>
+#include <tfpp/impl/document/write/mistakes.hpp>
+#include <tfpp/impl/document/write/stray_marks.hpp>
+#include <tfpp/impl/document/write/suspect_syntax.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <source_location>
+#include <string>
+#include <string_view>
+
+namespace tfpp::detail {
+
+/// Returns the advice for a string that refers to `address`.
+inline std::string advice_on_reference(std::string_view address) {
+  const std::string_view word = address.substr(0, address.find('.'));
+  const std::string_view name = address.substr(word.size() + 1);
+  const AddressRoot* const root = find_address_root(word);
+  const bool is_constant = root != nullptr && root->block == nullptr;
+  const bool has_function = root != nullptr && !is_constant && root->names == 1;
+  const std::string code = is_constant    ? joined({word, "::", name})
+                           : has_function ? joined({word, "(\"", name, "\")"})
+                                          : joined({"expr(\"", address, "\")"});
+  return joined({"A string refers to ", address,
+                 ", but Terraform never evaluates a C++ string. To insert a value, write "
+                 "tmpl(\"...{}...\", ",
+                 code, "). If you mean this text, wrap the value in as_is(...)."});
+}
+
+/// Examines the suspect strings and expressions of one top-level block.
+class SuspectSearch {
+ public:
+  SuspectSearch(BlockRef block, IsDeclared is_declared, FunctionRef<void(const Mistake&)> found)
+      : block_(block), is_declared_(is_declared), found_(found), iterators_(block) {}
+
+  /// @param is_built whether the program has built a block around `items`
+  void search(Items items, bool is_built) {
+    for (const ItemRef item : items) {
+      if (const BlockRef nested = item.as_block())
+        search(nested.items(), is_built || nested.is_built());
+      // The library also encodes text again when it edits a loaded argument.
+      if (const ArgumentRef argument = item.as_argument();
+          argument && (is_built || argument.is_built()))
+        search(argument, argument.value());
+    }
+  }
+
+ private:
+  void search(ArgumentRef argument, ValueRef value) {
+    for (const ValueRef part : value.parts()) search(argument, part);
+    if (!value.is_text() && !value.is_expression()) return;
+    if (value.is_suspected_of(Suspect::iterator)) check_iterators(value);
+    if (!value.is_suspected_of(Suspect::text)) return;
+    if (argument.name() == "ignore_changes" && is_native(argument.reading()))
+      return check_ignored(value);
+    if (!takes_data(argument.reading())) return;
+    if (const std::string address = address_in_text_of(value, is_declared_); !address.empty())
+      report("reference-in-text", value, advice_on_reference(address));
+    if (value.is_expression() && has_stray_dollar(value.text()))
+      report(
+          "stray-dollar", value,
+          "The result has a literal $ before the inserted value, because the placeholder of tmpl "
+          "is {}, not ${}. Remove the $, or write as_is(tmpl(...)) if you mean it.");
+  }
+
+  void check_ignored(ValueRef entry) const {
+    const std::string advice = advice_on_dotted_key(entry.text());
+    if (!advice.empty()) report("dotted-map-key", entry, advice);
+  }
+
+  void check_iterators(ValueRef value) {
+    // Most expressions need no parsing.
+    if (iterators_.empty() && !value.may_hold_text("=") && !value.may_hold_text("contains("))
+      return;
+    const ParsedSyntax parsed = syntax_of(value);
+    if (!parsed.ok()) return;
+    bool is_reported = false;
+    for_each_node(parsed.tree(), [&](const SyntaxNode& node) {
+      if (is_reported) return;
+      if (node.kind() == SyntaxKind::reference && iterators_.hiding(value, node.text())) {
+        report_hidden(value, node.text());
+        is_reported = true;
+      } else if (compares_string_key(node, block_) && !iterators_.hiding(value, "each")) {
+        report(
+            "string-key-compared", value,
+            "for_each makes this a string, and a string never equals a number or a bool. Compare "
+            "with a string, or convert it, as in fn::tonumber(each::value) or "
+            "fn::tobool(each::value).");
+        is_reported = true;
+      }
+    });
+  }
+
+  void report_hidden(ValueRef value, std::string_view name) {
+    const BlockRef hiding = iterators_.hiding(value, name).as_block();
+    const bool has_line = hiding && is_known(hiding.where());
+    report("shadowed-iterator", value,
+           joined({iterators_.is_each(name)
+                       ? "The block and a dynamic block in it both have the iterator "
+                       : "Two nested dynamic blocks have the iterator ",
+                   name, ", so this means the inner one",
+                   has_line ? joined({" (", to_text(hiding.where()), ")"}) : "",
+                   ". Give it another name with iterator(\"...\")."}));
+  }
+
+  void report(std::string_view rule, NodeRef node, std::string_view detail) const {
+    found_({rule, block_, node, detail});
+  }
+
+  BlockRef block_;
+  IsDeclared is_declared_;
+  FunctionRef<void(const Mistake&)> found_;
+  HiddenIterators iterators_;
+};
+
+inline bool declares(ModuleDocuments module, const LeadingNames& start) noexcept {
+  const grammar::BlockType& row =
+      start.root == nullptr ? grammar::resource_block : *start.root->block;
+  const std::size_t first = start.root == nullptr ? 0 : 1;
+  for (const Document* const file : module) {
+    std::uint32_t group = tree_of(*file).find_child(tape_of(*file), 0, row.name);
+    for (std::size_t i = first; i != address_size(start.root) && group != BlockTree::none; ++i)
+      group = tree_of(*file).find_child(tape_of(*file), group, start.names[i]);
+    if (group != BlockTree::none) return true;
+  }
+  return false;
+}
+
+inline bool is_silenced(const Mistake& mistake) {
+  bool is_named = false;
+  for_each_ignored_rule(
+      mistake.block, [&](std::string_view rule) { is_named = is_named || rule == mistake.rule; });
+  return is_named;
+}
+
+/// @param has_suspects false if the caller knows that there are none
+inline void find_mistakes(ModuleDocuments module, MistakeSink found, bool has_suspects) {
+  const auto unless_silenced = [&](const Document& file, const Mistake& mistake) {
+    if (!is_silenced(mistake)) found(file, mistake);
+  };
+  const auto is_declared = [&](const LeadingNames& start) { return declares(module, start); };
+  for (const Document* const file : has_suspects ? module : ModuleDocuments()) {
+    const auto in_file = [&](const Mistake& mistake) { unless_silenced(*file, mistake); };
+    for (const BlockTree::Entry& entry : tree_of(*file).entries()) {
+      const BlockRef block = block_of(*file, entry);
+      if (block.items().may_hold_marks_or_suspects())
+        SuspectSearch(block, is_declared, in_file).search(block.items(), block.is_built());
+    }
+  }
+  if (const auto in_scopes = TFPP_ATOMIC_LOAD(scope_mistake_finder))
+    in_scopes(module, unless_silenced);
+}
+
+TFPP_INLINE void find_mistakes(ModuleDocuments module, MistakeSink found) {
+  find_mistakes(module, found, /*has_suspects=*/true);
+}
+
+/// Returns the item of `block` that holds `node`, or a null cursor.
+inline ItemRef item_holding(BlockRef block, NodeRef node) noexcept {
+  for (const ItemRef item : block ? block.items() : Items())
+    if (item.contains(node)) return item;
+  return {};
+}
+
+TFPP_INLINE std::source_location line_around(ItemRef item, NodeRef node) noexcept {
+  std::source_location line = no_location;
+  for (; item; item = item_holding(item.as_block(), node)) {
+    const std::source_location own =
+        item.as_block() ? item.as_block().where() : item.as_argument().where();
+    if (is_known(own)) line = own;
+  }
+  return line;
+}
+
+[[noreturn]] inline void fail_mistake(const Mistake& mistake) {
+  std::string place = describe_block(mistake.block);
+  std::string_view separator = ", ";
+  for (ItemRef item = mistake.block; (item = item_holding(item.as_block(), mistake.node));
+       separator = ".")
+    (place += separator) += item.name();
+  const std::source_location line = line_around(mistake.block, mistake.node);
+  fail({place, " (", is_known(line) ? to_text(line) : block_place(mistake.block),
+        "): ", mistake.detail});
+}
+
+[[noreturn]] inline void fail_in_file(const Document& /*file*/, const Mistake& mistake) {
+  fail_mistake(mistake);
+}
+
+TFPP_INLINE void reject_mistakes(ModuleDocuments module) { find_mistakes(module, &fail_in_file); }
+
+TFPP_INLINE void check_writable(const Document& document) {
+  const Document* const module[] = {&document};
+  find_mistakes(module, &fail_in_file, /*has_suspects=*/check_unmarked(document));
+}
+
+inline bool declares_nothing(const LeadingNames& /*start*/) noexcept { return false; }
+
+TFPP_INLINE void check_writable(BlockRef block) {
+  check_unmarked(block);
+  if (!block.items().may_hold_marks_or_suspects()) return;
+  const auto reject = [](const Mistake& mistake) {
+    if (!is_silenced(mistake)) fail_mistake(mistake);
+  };
+  const auto is_declared = &declares_nothing;
+  SuspectSearch(block, is_declared, reject).search(block.items(), block.is_built());
+}
+
+TFPP_INLINE void reject_references_in_text(std::string_view call, ValueRef values) {
+  for (const ValueRef part : values.parts()) reject_references_in_text(call, part);
+  if ((!values.is_text() && !values.is_expression()) || !values.is_suspected_of(Suspect::text))
+    return;
+  if (const std::string address = address_in_text_of(values, &declares_nothing); !address.empty())
+    fail({call, ": ", advice_on_reference(address)});
+}
+
+}  // namespace tfpp::detail
