@@ -119,7 +119,6 @@ class StoredValue : public Printable {
     return value.comments_.empty() ? nullptr : &value;
   }
   friend const Opaque& comments_of(const StoredValue& value) noexcept { return value.comments_; }
-  friend void mark_discarding(StoredValue& value) noexcept;
 };
 
 inline ValueRef node_of(const StoredValue& value) { return Access::node(value); }

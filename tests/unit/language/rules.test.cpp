@@ -38,7 +38,7 @@ constexpr std::string_view without_example[] = {"assumed-spelling",       "ignor
                                                 "failed-condition",       "invalid-mock",
                                                 "missing-library",        "evaluation-limit",
                                                 "uninstalled-module",     "ambiguous-reference",
-                                                "discarded-elements",     "stray-dollar",
+                                                "stray-dollar",
                                                 "streamed-reference",     "string-key-compared",
                                                 "uncalled-module",        "shadowed-iterator",
                                                 "unprefixed-move",        "repeated-key",

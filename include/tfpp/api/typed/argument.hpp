@@ -45,8 +45,9 @@ namespace detail {
 class PendingArgument {
  public:
   /// Sets the argument, or appends to it if this holds one element of a list.
+  /// @throws Error if that would drop elements that the program has set.
   void store_in(BodyStore& block) const;
-  void store_in(Object& object) const { object.set(name_, result(find_provided(object, name_))); }
+  void store_in(Object& object) const;
 
   /// Makes the value one entry of a map.
   void set_key(std::string_view key);
@@ -70,6 +71,11 @@ class PendingArgument {
 
  private:
   [[noreturn]] void reject(std::string_view why) const;
+
+  [[nodiscard]] bool extends() const noexcept;
+  /// Returns whether a call of `concat` or `merge` combines this with the current value.
+  [[nodiscard]] bool joins(ValueRef before) const noexcept;
+  [[nodiscard]] bool drops_elements(ValueRef before) const;
 
   /// Returns the argument's new value.
   /// @param before its current value, or a null cursor

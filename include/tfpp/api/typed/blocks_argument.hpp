@@ -19,6 +19,7 @@ namespace detail {
 class PendingBlocks {
  public:
   /// Adds the blocks. A single block takes the place of its predecessor.
+  /// @throws Error if that would drop items that the program has set.
   void store_in(BodyStore& block) const;
 
   /// Gives a single block its label.
@@ -44,7 +45,8 @@ class PendingBlocks {
 
   [[nodiscard]] bool replaces(ItemRef item) const;
 
-  void replace_in(BodyStore& body) const;
+  /// @param may_drop whether the new block may lack items of its predecessor
+  void replace_in(BodyStore& body, bool may_drop) const;
 
   std::string_view type_;
   unsigned flags_;

@@ -52,18 +52,11 @@ class BuiltLint {
   }
 
   void check_block(const BlockView& block) {
-    check_nested(block_);
     for_each_value_in(block, [this](const ValuePosition& position) { check_value(position); });
-  }
-
-  void check_nested(BlockRef block) {
-    if (block.discards()) report_discarded(block, block.type());
-    for (const BlockRef nested : block.items().blocks()) check_nested(nested);
   }
 
   void check_value(const ValuePosition& position) {
     const ValueRef value = node_of(position.value);
-    if (value.discards()) report_discarded(value, position.path);
     if (!holds_text(position.value)) return;
     const TextRole role = role_at(position);
     if (role == TextRole::data) return check_literal(position, value.text());
@@ -138,13 +131,6 @@ class BuiltLint {
         return address;
     }
     return {};
-  }
-
-  void report_discarded(NodeRef node, std::string_view path) {
-    report(rules::discarded_elements, node, path,
-           {"The setter replaced ", path,
-            ", so elements from an earlier call are lost. Pass them all in one call, add to a map "
-            "with merge(name, members), or erase the earlier ones first."});
   }
 
   void report(const Rule& rule, NodeRef node, std::string_view path,

@@ -4,19 +4,32 @@
 #include <tfpp/impl/document/model/body_store.hpp>
 
 #include <source_location>
+#include <string>
+#include <string_view>
 
 namespace tfpp::detail {
 
 /// Returns whether `after` lacks elements or keys of the collection `before`, which may be a null
-/// cursor, or whether `before` already lacked some.
+/// cursor.
 bool loses_elements(ValueRef before, ValueRef after);
 
-/// Makes a value or a block `discards()`. No view may show `tape` yet.
-void mark_discarding(Tape& tape, NodeRef node) noexcept;
-void mark_discarding(StoredValue& value) noexcept;
+/// Returns whether `body` is a block that the program has not built. Its setters may replace any
+/// collection, because that is how a program edits a loaded file.
+inline bool is_replaceable(const BodyStore& body) {
+  return body.is_block() && !body.node().is_built();
+}
 
-/// Sets an argument for a named setter of a collection, and records for lint if that discards
-/// elements.
+/// Throws because a setter would drop elements of `name`.
+/// @param place the block and the line of the call
+/// @param removal the call that removes the earlier elements; the default is `erase`
+[[noreturn]] void fail_dropped_elements(std::string_view place, std::string_view name,
+                                        std::string_view removal = {});
+
+/// Returns the block `body` and the call `where` for a message, as far as they are known.
+std::string place_of_call(const BodyStore& body, const std::source_location& where);
+
+/// Sets an argument for a named setter of a collection.
+/// @throws Error if that would drop elements of a built block. The body is then unchanged.
 void set_collection(BodyStore& body, const Name& name, const ValueView& value,
                     std::source_location where);
 

@@ -4,8 +4,10 @@
 #include <tfpp/api/expr/operators.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/blocks/replacement.hpp>
+#include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/tape/tape_encoder.hpp>
 
+#include <string>
 #include <string_view>
 
 namespace tfpp::detail {
@@ -42,7 +44,6 @@ bool seek(const Parts& parts, typename Parts::Iterator& at, const Matches& match
 
 TFPP_INLINE bool loses_elements(ValueRef before, ValueRef after) {
   if (!before) return false;
-  if (before.discards()) return true;
   if (before.is_expression()) {
     const auto is_collection = [](ValueRef value) {
       return value.is_compound() || (value.is_expression() && !value.is_template() &&
@@ -66,29 +67,30 @@ TFPP_INLINE bool loses_elements(ValueRef before, ValueRef after) {
   return false;
 }
 
-TFPP_INLINE void mark_discarding(Tape& tape, NodeRef node) noexcept {
-  add_flag(tape.bytes_at(tape.offset_of(node)),
-           node.as_block() ? BlockFlag::discards : ValueFlag::discards);
+TFPP_INLINE std::string place_of_call(const BodyStore& body, const std::source_location& where) {
+  return joined({body.is_block() ? describe_with_place(body.node()) : "body", ": the call",
+                 is_known(where) ? " at " + to_text(where) : ""});
 }
 
-TFPP_INLINE void mark_discarding(StoredValue& value) noexcept {
-  mark_discarding(value.tape_, node_of(value));
+TFPP_INLINE void fail_dropped_elements(std::string_view place, std::string_view name,
+                                       std::string_view removal) {
+  fail({place, " would drop elements that ", name,
+        " already has; pass them all in one call, or call ",
+        removal.empty() ? joined({"erase(\"", name, "\")"}) : removal, " first to replace them"});
 }
 
 TFPP_NOINLINE inline void replace_collection(BodyStore& body, const Name& name,
                                              const ValueView& value, std::source_location where) {
   const Value before(Stored{body.find_value(name)});
-  body.set(name, value, where);
-  const ArgumentRef after = body.items().argument(name.view());
-  if (!after || (body.is_block() && !body.node().is_built())) return;
-  const bool takes_all = after.reading() == grammar::Reading::all_or_relative_traversals;
-  if (takes_all && after.value().is_text()) return;
-  if (!(takes_all && node_of(before).is_text()) && !loses_elements(node_of(before), after.value()))
-    return;
-  Tape items;
-  items.append(body.items());
-  mark_discarding(items, items.items().value(name.view()));
-  body.replace_items(items.items());
+  body.change_or_restore([&] {
+    body.set(name, value, where);
+    const ArgumentRef after = body.items().argument(name.view());
+    if (!after) return;
+    const bool takes_all = after.reading() == grammar::Reading::all_or_relative_traversals;
+    if (takes_all && after.value().is_text()) return;
+    if ((takes_all && node_of(before).is_text()) || loses_elements(node_of(before), after.value()))
+      fail_dropped_elements(place_of_call(body, where), name.view());
+  });
 }
 
 TFPP_INLINE void set_entry(BodyStore& body, const Name& name, std::string_view key,
@@ -99,7 +101,7 @@ TFPP_INLINE void set_entry(BodyStore& body, const Name& name, std::string_view k
 
 TFPP_INLINE void set_collection(BodyStore& body, const Name& name, const ValueView& value,
                                 std::source_location where) {
-  if (body.find_value(name)) return replace_collection(body, name, value, where);
+  if (body.find_value(name) && !is_replaceable(body)) return replace_collection(body, name, value, where);
   body.set(name, value, where);
 }
 

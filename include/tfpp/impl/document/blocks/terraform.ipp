@@ -23,9 +23,14 @@ TFPP_INLINE Terraform& Terraform::required_provider(
   if (!requirement.version.empty()) entry.set("version", requirement.version);
   if (requirement.configuration_aliases.size() != 0)
     entry.set("configuration_aliases", requirement.configuration_aliases);
-  edit_block("required_providers", where, [&](BodyStore& body) {
-    detail::set_collection(body, local_name, entry, detail::no_location);
-  });
+  const detail::BlockRef before = items().block("required_providers");
+  if (before && !detail::is_replaceable(*this) &&
+      detail::loses_elements(before.items().value(local_name), detail::node_of(entry))) {
+    detail::fail_dropped_elements(
+        detail::place_of_call(*this, where), local_name,
+        detail::joined({"set_in(\"required_providers.", local_name, "\", std::nullopt)"}));
+  }
+  edit_block("required_providers", where, [&](BodyStore& body) { body.set(local_name, entry); });
   return *this;
 }
 

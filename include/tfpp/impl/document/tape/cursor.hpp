@@ -109,8 +109,6 @@ class ValueRef : public NodeRef {
   [[nodiscard]] bool is_compound() const noexcept { return tag() >= Tag::list; }
   /// Returns whether the value came from `raw`, so that its template markers are never escaped.
   [[nodiscard]] bool is_verbatim() const noexcept { return has(ValueFlag::verbatim); }
-  /// Returns whether the value replaced a collection, and lacks some of its elements.
-  [[nodiscard]] bool discards() const noexcept { return has(ValueFlag::discards); }
   /// Returns true unless the value has characters, elements or members.
   [[nodiscard]] bool empty() const noexcept { return read_node(at_).size == 0; }
 
@@ -391,8 +389,6 @@ class BlockRef : public ItemRef {
   [[nodiscard]] bool is_known() const noexcept { return has(BlockFlag::is_known); }
   /// Returns whether the block is written in an array even if it is the only one of its type.
   [[nodiscard]] bool is_in_array() const noexcept { return has(BlockFlag::in_array); }
-  /// Returns whether the block replaced another, and lacks some of its items.
-  [[nodiscard]] bool discards() const noexcept { return has(BlockFlag::discards); }
 
  private:
   [[nodiscard]] const char* after_labels() const noexcept {

@@ -50,8 +50,6 @@ enum class Tag : std::uint8_t {
 struct ValueFlag {
   /// The value came from `raw`, so its template markers are never escaped.
   static constexpr std::uint8_t verbatim = 4;
-  /// The value replaced a collection, and lacks some of its elements.
-  static constexpr std::uint8_t discards = 64;
 };
 struct NullFlag {
   /// The node stands for a moved-from value, and is on no tape.
@@ -90,8 +88,6 @@ struct BlockFlag {
   static constexpr std::uint8_t has_notes = 4;
   /// The block was loaded from an override file, or was incomplete when it was loaded.
   static constexpr std::uint8_t may_be_unfinished = 8;
-  /// The block replaced another, and lacks some of its items.
-  static constexpr std::uint8_t discards = 16;
   /// A schema defines the type as a nested block.
   static constexpr std::uint8_t is_known = 32;
   /// The block has nested blocks of type `dynamic`.

@@ -30,7 +30,7 @@ class TapeBuilder {
   /// Appends a string or an expression that has the form of `model` and the characters `value`.
   void text_like(ValueRef model, std::string_view value) {
     Node node = read_node(model.first_byte());
-    node.flags &= ValueFlag::verbatim | ValueFlag::discards | ExpressionFlag::is_template;
+    node.flags &= ValueFlag::verbatim | ExpressionFlag::is_template;
     node.size = node_size(value.size());
     if (model.is_text() && !model.is_verbatim()) return tape_.append_scanned(node, value);
     tape_.append_scanned<text::json_escape>(node, value);

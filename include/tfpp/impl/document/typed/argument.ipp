@@ -36,9 +36,22 @@ inline bool has_generated_objects(ValueRef value) noexcept {
 }
 
 TFPP_INLINE void PendingArgument::store_in(BodyStore& block) const {
-  change_provider_body(block, name_, where_, [this](BodyStore& body) {
-    body.set(name_, result(body.find_value(name_)), where_);
+  const bool may_drop = is_replaceable(block);
+  change_provider_body(block, name_, where_, [&](BodyStore& body) {
+    const ValueRef before = body.find_value(name_);
+    if (!may_drop && drops_elements(before))
+      fail_dropped_elements(place_of_call(body, where_), name_);
+    body.set(name_, result(before), where_);
   });
+}
+
+TFPP_INLINE void PendingArgument::store_in(Object& object) const {
+  const ValueRef before = find_provided(object, name_);
+  if (drops_elements(before)) {
+    fail_dropped_elements(joined({"the call at ", to_text(where_)}), name_,
+                          joined({"untyped().set(\"", name_, "\", std::nullopt)"}));
+  }
+  object.set(name_, result(before));
 }
 
 TFPP_INLINE void PendingArgument::reject(std::string_view why) const {
@@ -59,35 +72,38 @@ TFPP_INLINE void PendingArgument::take(const ValueView& value, Effect effect) {
   }
 }
 
+TFPP_INLINE bool PendingArgument::extends() const noexcept {
+  return effect_ == Effect::extend_list || effect_ == Effect::extend_map;
+}
+
+TFPP_INLINE bool PendingArgument::joins(ValueRef before) const noexcept {
+  if (has_generated_objects(before)) return effect_ != Effect::replace;
+  return extends() && before && before.is_compound();
+}
+
+TFPP_INLINE bool PendingArgument::drops_elements(ValueRef before) const {
+  if (!before || !value_ || effect_ == Effect::append || joins(before)) return false;
+  return loses_elements(effect_ == Effect::set_entry ? before.member(key_) : before,
+                        node_of(*value_));
+}
+
 TFPP_INLINE std::optional<Value> PendingArgument::result(ValueRef before) const {
-  const auto marked_if = [](bool discards, Value value) {
-    if (discards) mark_discarding(value);
-    return value;
-  };
-  const bool extends = effect_ == Effect::extend_list || effect_ == Effect::extend_map;
-  const bool joins = has_generated_objects(before) ? effect_ != Effect::replace
-                                                   : extends && before && before.is_compound();
-  if (joins && value_) {
+  if (joins(before) && value_) {
     const Value earlier(Stored{before});
     if (effect_ == Effect::append)
       return Value(fn::concat(earlier, Value(AppendedList{{}, *value_})));
     if (effect_ == Effect::extend_list) return Value(fn::concat(earlier, *value_));
-    return Value(fn::merge(earlier, extends ? *value_ : Value(Object().set(key_, value_))));
+    return Value(fn::merge(earlier, extends() ? *value_ : Value(Object().set(key_, value_))));
   }
-  if (effect_ == Effect::replace || extends) {
-    if (!before || !value_) return value_;
-    return marked_if(loses_elements(before, node_of(*value_)), *value_);
-  }
+  if (effect_ == Effect::replace || extends()) return value_;
   const Tag tag = before ? before.tag() : Tag::null;
   const bool is_unset = tag == Tag::null;
   if (!is_unset && tag != (effect_ == Effect::append ? Tag::list : Tag::object))
     reject(
         "cannot add an element, because the argument is not a literal collection; set the whole "
         "value instead");
-  if (effect_ == Effect::append)
-    return marked_if(before && before.discards(), AppendedList{before, *value_});
-  return marked_if(before && value_ && loses_elements(before.member(key_), node_of(*value_)),
-                   (is_unset ? Object() : Object(Stored{before})).set(key_, value_));
+  if (effect_ == Effect::append) return Value(AppendedList{before, *value_});
+  return Value((is_unset ? Object() : Object(Stored{before})).set(key_, value_));
 }
 
 }  // namespace tfpp::detail

@@ -14,9 +14,10 @@
 namespace tfpp::detail {
 
 TFPP_INLINE void PendingBlocks::store_in(BodyStore& block) const {
-  change_provider_body(block, type_, where_, [this](BodyStore& body) {
+  const bool may_drop = is_replaceable(block);
+  change_provider_body(block, type_, where_, [&](BodyStore& body) {
     if ((flags_ & typed::single) != 0 && find_provided(body, type_)) {
-      replace_in(body);
+      replace_in(body, may_drop);
     } else {
       add_to(body);
     }
@@ -69,11 +70,11 @@ TFPP_INLINE bool PendingBlocks::replaces(ItemRef item) const {
 }
 
 inline bool loses_items(BlockRef before, BlockRef after) {
-  return before.discards() || loses_elements(node_of(Value(BodyObject{before.items()})),
+  return loses_elements(node_of(Value(BodyObject{before.items()})),
                                              node_of(Value(BodyObject{after.items()})));
 }
 
-TFPP_INLINE void PendingBlocks::replace_in(BodyStore& body) const {
+TFPP_INLINE void PendingBlocks::replace_in(BodyStore& body, bool may_drop) const {
   // A document that was loaded without schemas stores a map of blocks as an object.
   if (const ValueRef map = body.find_value(type_); has_key() && map && map.is_object()) {
     const BodyObject entry{blocks_.items().blocks().front().items()};
@@ -89,9 +90,9 @@ TFPP_INLINE void PendingBlocks::replace_in(BodyStore& body) const {
     } else if (!std::exchange(is_placed, true)) {
       const std::size_t at = tape.size();
       tape.append(added.items());
-      if (tape.size() != at && item.as_block() &&
+      if (!may_drop && tape.size() != at && item.as_block() &&
           loses_items(item.as_block(), tape.cursor<BlockRef>(at)))
-        mark_discarding(tape, tape.cursor<BlockRef>(at));
+        fail_dropped_elements(place_of_call(body, where_), type_);
     }
   }
   if (!is_placed) return add_to(body);
