@@ -12,7 +12,8 @@
 ///
 /// A plain struct is an aggregate with at most 100 members and without base classes and C arrays,
 /// or any class with `BOOST_DESCRIBE_STRUCT`. A trailing underscore is dropped from names, so
-/// `default_` becomes `default`. A type's own `emit_value` takes precedence.
+/// `default_` becomes `default`. A type's own `emit_value` takes precedence. A type with a
+/// `tag_invoke` for Boost.JSON does not convert by its members; see `boost::json::value_from`.
 ///
 /// With `tfpp/load.hpp`, `load_value("teams.json").as<Settings>()` reads a settings file.
 ///
@@ -42,6 +43,7 @@ struct StructsHeader {};
 ///     Value(Service{.name = "api"})  // {"name": "api", "port": 80, "tier": "web"}
 template <detail::PlainStruct T>
 void emit_value(ValueSink& sink, const T& object) {
+  detail::own_json::reject_writer<T>();
   using Members = detail::MembersOf<T>;
   detail::emit_struct(sink, Members(object).all(), Members::is_set_initially);
 }
@@ -63,6 +65,7 @@ requires std::is_enum_v<E>
 template <class E>
 requires std::is_enum_v<E>
 void emit_value(ValueSink& sink, const E& value) {
+  detail::own_json::reject_writer<E>();
   sink.text(detail::enumerators<E>().name_of(detail::number_of(value)), false);
 }
 

@@ -273,6 +273,10 @@ class Object : public detail::StoredValue {
   /// @throws Error for any input that `Value` rejects.
   Object& set(const BasicKey<true>& key, const ValueView& value) TFPP_LIFETIMEBOUND;
 
+  /// @cond
+  TFPP_REJECT_DESIGNATED_OBJECT(BasicKey<true>);
+  /// @endcond
+
   /// Adds a comment on its own line, after the members so far. Requires <tfpp/body.hpp>.
   ///
   ///     Object{{"a", 1}}.comment_here("b = 2")  // In HCL, the last line in the braces is # b = 2
@@ -291,6 +295,7 @@ class Object : public detail::StoredValue {
 ///     List{List{1}}             // [[1]]
 ///
 /// `Nesting` is always deduced. It exists only so that the second example nests instead of copying.
+/// If the type is not deduced, as in `List<> b{a}`, braces around one list of that type copy it.
 template <int Nesting = 0>
 class List;
 
@@ -356,6 +361,17 @@ class List : public detail::StoredList {
  public:
   List() = default;
   List(std::initializer_list<ValueView> elements) : StoredList(elements) {}
+  /// @cond
+  // For `List<> b{a}`, clang 16 copies `a`, but other compilers prefer a list constructor.
+  template <std::derived_from<List> L>
+  List(std::initializer_list<L> lists) {
+    if (lists.size() == 1) {
+      *this = *lists.begin();
+    } else {
+      for (const List& list : lists) add(list);
+    }
+  }
+  /// @endcond
 
   /// Copies the elements of a range or a list value.
   ///

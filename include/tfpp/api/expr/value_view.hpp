@@ -8,6 +8,7 @@
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/document/expr/designators.hpp>
+#include <tfpp/impl/document/expr/own_json.hpp>
 #include <tfpp/impl/document/expr/rejected_value.hpp>
 #include <tfpp/impl/language/grammar/listed_names.hpp>
 
@@ -86,6 +87,12 @@ inline constexpr bool is_char_array<char[N]> = true;
 template <class T>
 concept ReferredByView = !is_char_array<T> && !CopiedByView<T> && !TFPP_IS(same, T, const char*) &&
                          !TFPP_IS(same, T, char*);
+
+/// A class that is written as a string, a list or a map only because it looks like one.
+template <class T>
+concept ConvertedByShape = TFPP_IS(class, T) && !std::derived_from<T, Expr> && !EmitsValue<T> &&
+                           !OptionalLike<T> && !BlockLike<T> &&
+                           (TextLike<T> || PathLike<T> || (Range<T> && !OnlyIterable<T>));
 
 // Unlike `BasicView::emit`, these are no templates, so a user's file does not compile them.
 void emit_view(ValueSink& sink, const ValueView& value);
@@ -190,6 +197,7 @@ class BasicView {
   template <class T>
   requires detail::ReferredByView<T> && detail::ViewedByTemplate<T, BasicView, Expressions>
   BasicView(const T& value TFPP_LIFETIMEBOUND) {
+    if constexpr (detail::ConvertedByShape<T>) detail::own_json::reject_writer<T>();
     if constexpr (Expressions && std::derived_from<T, Expr>) {
       kind_ = Kind::expression;
       expr_ = &value;
@@ -487,6 +495,17 @@ using MemberView = BasicMember<true>;
 using LiteralMember = BasicMember<false>;
 
 namespace detail {
+/// What g++ 12 makes of `{.name = {{key, value}}}`: it drops the designator because the class has a
+/// list constructor, and passes the object to the other constructor.
+struct DesignatedObject {
+  struct Members {
+    Members(std::initializer_list<MemberView> members);
+  };
+  template <std::same_as<DesignatedObject*> Never>
+  DesignatedObject(std::initializer_list<Never> nothing);
+  DesignatedObject(Members members);  // NOLINT(google-explicit-constructor)
+};
+
 TFPP_NOINLINE inline void emit_view(ValueSink& sink, const ValueView& value) { value.send(sink); }
 TFPP_NOINLINE inline void emit_view(ValueSink& sink, const LiteralView& value) { value.send(sink); }
 }  // namespace detail

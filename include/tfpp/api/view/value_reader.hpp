@@ -389,6 +389,11 @@ T ValueReader::as() const {
   } else if constexpr (std::derived_from<T, detail::StoredList>) {
     if (kind() != ValueKind::list) fail_kind("a list");
     return T(*this);
+  } else if constexpr (detail::own_json::Reads<T> && !detail::OptionalLike<T>) {
+    static_assert(detail::is_value<T>,
+                  "this type has its own tag_invoke, which tfpp does not call: include "
+                  "<tfpp/json.hpp> and write boost::json::value_to<T>(to_boost_json(reader)), or "
+                  "define read_value(const tfpp::ValueReader&, std::type_identity<T>) next to it");
   } else if constexpr (detail::GrowingMap<T>) {
     if (kind() != ValueKind::object) fail_kind("an object");
     T out;

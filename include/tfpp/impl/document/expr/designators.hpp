@@ -48,6 +48,12 @@ concept ViewedByTemplate = !std::derived_from<T, View> &&
       constraint && detail::drops_designators("write {{key, value}}, not {.key = value}")) \
       : Class(converted<Parameter>(value)) {}
 
+/// Declares an overload of `set` that only `{.name = {{key, value}}}` selects. No constructor can
+/// tell those braces from `{{key, value}}`.
+#define TFPP_REJECT_DESIGNATED_OBJECT(Key)                \
+  TFPP_MISTAKE("write {{key, value}}, not {.key = value}", \
+               void set(Key&&, const ::tfpp::detail::DesignatedObject&))
+
 /// Defines the twins for the usual types of values.
 /// @param for_expressions a further constraint on the twin for `Expr`
 #define TFPP_TWINS(Class, for_expressions)                                      \
@@ -72,4 +78,5 @@ concept ViewedByTemplate = !std::derived_from<T, View> &&
 
 #else
 #define TFPP_TWINS(Class, for_expressions)
+#define TFPP_REJECT_DESIGNATED_OBJECT(Key) static_assert(true)
 #endif

@@ -3,12 +3,13 @@
 
 #include <tfpp/api/expr/value_view.hpp>
 #include <tfpp/impl/base/included.hpp>
+#include <tfpp/impl/document/expr/own_json.hpp>
 
 #include <concepts>
 
 /// Lets `boost::json::value_from` convert values. The header of `ValueReader` includes this one,
 /// because Boost.JSON would otherwise take a reader for a range, and write `[[],[]]` for
-/// `[80,443]`. That header must not need Boost, so nothing here names it.
+/// `[80,443]`. That header must not need Boost, so this one includes none of it.
 namespace tfpp {
 namespace detail {
 
@@ -33,9 +34,7 @@ struct AnyValue {
 
 /// A modifiable `boost::json::value`.
 template <class Json>
-concept JsonTarget = requires(Json& json) {
-  json.emplace_null();
-};
+concept JsonTarget = std::same_as<Json, boost::json::value>;
 
 template <class Json, Included Header = BoostJsonHeader>
 void assign_json(Json& json, const ValueView& value) {

@@ -23,10 +23,16 @@ concept FixedList = Range<T> && requires {
   std::tuple_size<T>::value;
 };
 
+/// A type that the program reads with its own `tag_invoke`. Only its own `read_value` may read it.
+template <class T>
+concept ReadByProgram = !is_std_optional<T> && own_json::Reads<T>;
+
 /// Returns whether reading a `T` takes more than `ValueReader::as` can do on its own.
 template <class T>
 consteval bool needs_struct_reader() {
-  if constexpr (PlainStruct<T> || std::is_enum_v<T> || is_std_optional<T> || FixedList<T> ||
+  if constexpr (ReadByProgram<T>) {
+    return false;
+  } else if constexpr (PlainStruct<T> || std::is_enum_v<T> || is_std_optional<T> || FixedList<T> ||
                 IntegerKeyed<T> || EnumKeyed<T> || PathLike<T> || std::same_as<T, Number>) {
     return true;
   } else if constexpr (KeyedRange<T>) {
@@ -103,7 +109,10 @@ T read_list(StructReader& reader, const ValueReader& list) {
 
 template <class T>
 T read_as(StructReader& reader, const ValueReader& value) {
-  if constexpr (is_std_optional<T>) {
+  // NOLINTNEXTLINE(bugprone-branch-clone): the order of the conditions matters.
+  if constexpr (ReadByProgram<T>) {
+    return reader.placed(value).template as<T>();
+  } else if constexpr (is_std_optional<T>) {
     return value.is_null() ? T() : T(read_as<typename T::value_type>(reader, value));
   } else if constexpr (std::is_enum_v<T>) {
     return static_cast<T>(

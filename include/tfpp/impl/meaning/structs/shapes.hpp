@@ -80,6 +80,9 @@ class MembersOf<T, boost::mp11::mp_list<M...>> {
 
   static const TypeTextOf* types() noexcept {
     static_assert(std::default_initializable<T>, "the struct must be default-constructible");
+    static_assert(!own_json::Writes<T>,
+                  "this struct has its own tag_invoke, so its members may not be what value_from "
+                  "or emit_value writes: spell out its type with types::object");
     static constexpr TypeTextOf texts[] = {type_text_of<std::remove_const_t<M>>..., nullptr};
     return texts;
   }
