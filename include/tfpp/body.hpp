@@ -147,7 +147,8 @@ class FluentBody : public detail::BodyStore {
 
   /// Sets each of the `members` of a map, a struct or a JSON object as an ordinary argument. Unlike
   /// `set`, it takes names from untrusted data. Objects replace loaded blocks of their name, and an
-  /// unchanged block keeps its comments.
+  /// unchanged block keeps its comments. The value for an attribute such as `ingress` replaces all
+  /// its blocks, including built and `dynamic` ones.
   ///
   ///     .set_arguments(std::map<std::string, int>{{"size", 8}})  // "size": 8
   ///
@@ -201,6 +202,9 @@ class FluentBody : public detail::BodyStore {
   ///
   ///     .block("disk", std::vector{Body{{"size", 1}}, Body{{"size", 2}}})
   ///     // "disk": [{"size": 1}, {"size": 2}]
+  ///
+  /// If the range is empty and leaves an attribute such as `ingress` unset, writing throws. Call
+  /// `set(type, List{})` first to delete what is deployed, or `erase(type)` to stop managing it.
   ///
   /// @throws Error if a value is not an object or a key is not an identifier.
   template <detail::BlockValues X>
@@ -280,6 +284,8 @@ class FluentBody : public detail::BodyStore {
 
   /// Removes the argument `name`, or the nested blocks of that type, which JSON spells alike. Does
   /// nothing if there is neither. The name may be any key of a loaded file, such as "@scope".
+  /// For an attribute such as `ingress`, this says that Terraform leaves what is deployed alone
+  /// while the block has none.
   ///
   ///     .set("a", 1).set("b", 2).erase("a")  // "b": 2
   ///
@@ -390,12 +396,14 @@ class FluentBody : public detail::BodyStore {
   using BodyStore::copy_of;
   using BodyStore::describe;
   using BodyStore::edit_block;
+  using BodyStore::erase_blocks_named;
   using BodyStore::erase_items;
   using BodyStore::find_value;
   using BodyStore::is_block;
   using BodyStore::items;
   using BodyStore::may_have_blocks;
   using BodyStore::node;
+  using BodyStore::note_emptied;
   using BodyStore::referred_label;
   using BodyStore::replace_items;
   using BodyStore::row;
@@ -404,6 +412,7 @@ class FluentBody : public detail::BodyStore {
   using BodyStore::set_ordinary;
   using BodyStore::suspect_dotted_elements;
   using BodyStore::take_comments;
+  using BodyStore::take_notes;
   using BodyStore::tape;
   using BodyStore::with_items;
   using BodyStore::with_moving_comments;
@@ -561,6 +570,7 @@ requires(!detail::BodyFunction<X>) Derived& FluentBody<Derived>::block_in_list(c
                                                                                const X& bodies) {
   change_or_restore([&] {
     detail::for_each_body(bodies, [&](const BodyStore& body) { add_block_to_list(name, body); });
+    if (!find_value(name)) note_emptied(name.view());
   });
   return self();
 }

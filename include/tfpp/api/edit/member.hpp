@@ -27,7 +27,7 @@ std::optional<std::string> set_inside(BodyStore& body, std::string_view path,
 /// The path may lead through nested blocks. A block
 /// needs no index if it is the only one of its type, whether it was built or loaded. If the path
 /// ends at a block, an object replaces that block and an empty optional removes it. An argument
-/// such as `ingress = [...]` is removed as a whole, like any other.
+/// such as `ingress = [...]` is removed as a whole, with the same effect as `erase_blocks`.
 ///
 /// Only a schema says whether a missing name is a block, so the call creates an object for it. To
 /// get a block in native syntax, load or write the document with schemas.

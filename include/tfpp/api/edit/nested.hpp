@@ -29,6 +29,9 @@ void edit_nested(BodyStore& block, std::string_view type, BodyEdit edit);
 ///
 ///     doc.edit<Resource>("aws_instance.web", [](Resource& r) { r.erase_blocks("timeouts"); });
 ///
+/// If that leaves an attribute such as `ingress` unset, writing throws. Then call
+/// `set(type, List{})` to delete what is deployed, or `erase(type)` to stop managing it.
+///
 /// @throws Error if `type` is a path to an existing item, such as `ingress[0]`; use `set_in` for
 /// that.
 template <class Derived>

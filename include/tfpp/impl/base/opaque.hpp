@@ -18,6 +18,8 @@ class Opaque {
   }
   ~Opaque() { delete box_; }
 
+  void swap(Opaque& other) noexcept { swap_values(box_, other.box_); }
+
   template <class T>
   static Opaque of(const T& value) {
     Opaque out;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/grammar.hpp>
+#include <tfpp/impl/base/opaque.hpp>
 #include <tfpp/impl/document/model/argument_index.hpp>
 #include <tfpp/impl/document/tape/tape.hpp>
 
@@ -109,6 +110,14 @@ class BodyStorage {
     if (code != nullptr) comment_code_ = code;
   }
 
+  /// Returns the notes; see block_notes.hpp. A resource has them in its head, so that its document
+  /// gets them. Any other body keeps those that `add_note` adds outside its tape.
+  [[nodiscard]] NodeRange<MemberRef> notes() const noexcept;
+  [[nodiscard]] bool has_notes_outside() const noexcept { return !notes_.empty(); }
+  /// These two move the items, and are linear in the size of the body.
+  void add_note(std::string_view key, std::string_view value);
+  void set_notes(NodeRange<MemberRef> notes);
+
   /// Makes every later change fail, by a row that allows nothing.
   void mark_moved_from() noexcept;
   [[nodiscard]] bool is_moved_from() const noexcept;
@@ -121,11 +130,14 @@ class BodyStorage {
     if (items_ != 0)
       write_node_size(tape_.bytes_at(0), static_cast<std::uint32_t>(tape_.size() - sizeof(Node)));
   }
+  [[nodiscard]] bool is_resource() const noexcept;
   void link(std::size_t at, std::uint32_t hash_of_type);
 
   Tape tape_{};
   const grammar::BlockType* row_ = &grammar::unplaced_body;
   const CommentCode* comment_code_ = nullptr;
+  /// Is empty, or holds a `Tape` of notes.
+  Opaque notes_{};
   std::size_t items_ = 0;
   /// Valid only if `last_block_` is not `none`.
   std::size_t first_block_ = 0;

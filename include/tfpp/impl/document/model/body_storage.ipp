@@ -19,6 +19,7 @@ TFPP_INLINE void BodyStorage::swap(BodyStorage& other) noexcept {
   tape_.swap(other.tape_);
   swap_values(row_, other.row_);
   swap_values(comment_code_, other.comment_code_);
+  notes_.swap(other.notes_);
   swap_values(items_, other.items_);
   swap_values(first_block_, other.first_block_);
   swap_values(last_block_, other.last_block_);
@@ -145,6 +146,47 @@ TFPP_NOINLINE TFPP_INLINE void BodyStorage::relink() {
   for (const BlockRef nested : items().blocks())
     link(tape_.offset_of(nested), text::hash(nested.type()));
   note_size();
+}
+
+TFPP_INLINE bool BodyStorage::is_resource() const noexcept {
+  return items_ != 0 && row() == grammar::resource_block;
+}
+
+inline NodeRange<MemberRef> notes_on(const Tape& tape) noexcept {
+  return {tape.bytes_at(0), tape.bytes_at(tape.size())};
+}
+
+TFPP_INLINE NodeRange<MemberRef> BodyStorage::notes() const noexcept {
+  if (is_resource()) return block().notes();
+  return notes_.empty() ? NodeRange<MemberRef>() : notes_on(*notes_.get<Tape>());
+}
+
+TFPP_INLINE void BodyStorage::add_note(std::string_view key, std::string_view value) {
+  Tape all;
+  all.append(notes().bytes().data(), notes().bytes().size());
+  for (const std::string_view text : {key, value})
+    all.append_scanned<text::json_escape>(Node{Tag::text, 0, 0, node_size(text.size())}, text);
+  set_notes(notes_on(all));
+}
+
+TFPP_INLINE void BodyStorage::set_notes(NodeRange<MemberRef> notes) {
+  const std::string_view bytes = notes.bytes();
+  if (bytes == this->notes().bytes()) return;
+  if (!is_resource()) {
+    Tape copy;
+    copy.append(bytes.data(), bytes.size());
+    notes_ = Opaque::of(copy);
+    return;
+  }
+  const std::size_t removed = block().notes().bytes().size();
+  tape_.replace(items_ - removed, removed, bytes.data(), bytes.size());
+  items_ += bytes.size() - removed;
+  BlockHead head = read_head(tape_.bytes_at(0));
+  head.items = node_size(items_);
+  write_head(tape_.bytes_at(0), head);
+  (bytes.empty() ? remove_flag : add_flag)(tape_.bytes_at(0), BlockFlag::has_notes);
+  relink();
+  arguments_.rebuild(tape_, items_);
 }
 
 TFPP_INLINE void BodyStorage::mark_moved_from() noexcept { row_ = &grammar::moved_from_row; }

@@ -101,9 +101,19 @@ class BodyStore : public ExpressionOperators {
   /// Removes an argument, if it is set.
   void erase(const Name& name);
 
+  /// See `FluentBody::erase`.
+  void erase_items(std::string_view name);
+
   /// Removes the static and `dynamic` blocks called `name`, and also an argument if
-  /// `with_argument`.
-  void erase_items(std::string_view name, bool with_argument = true);
+  /// `with_argument`. Records that none are left; see emptied_blocks.hpp.
+  void erase_blocks_named(std::string_view name, bool with_argument);
+
+  /// Records that a call has left no blocks at `path`; see emptied_blocks.hpp.
+  /// @param is_attribute whether a schema says that they stand for an attribute
+  void note_emptied(std::string_view path, const std::source_location& where = no_location,
+                    bool is_attribute = false);
+  /// Takes those records from an edited copy of the nested block `type`.
+  void take_notes(std::string_view type, const BodyStore& edited);
 
   /// Appends `elements` to a list argument, flattening nested lists. If given, `check` validates
   /// the text of each reference and throws to reject it. It must be at least as strict as the

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/document/model/body_blocks.hpp>
 #include <tfpp/impl/document/model/body_store.hpp>
 #include <tfpp/impl/document/model/data_for_blocks.hpp>
@@ -144,16 +145,40 @@ TFPP_INLINE void BodyStore::erase(const Name& name) {
   if (const ArgumentRef argument = storage().argument(Access::key(name))) storage().erase(argument);
 }
 
-TFPP_INLINE void BodyStore::erase_items(std::string_view name, bool with_argument) {
+TFPP_INLINE void BodyStore::erase_items(std::string_view name) {
   // The name may be a part of what is erased.
+  const std::string type(name);
+  const ValueRef value = text::is_identifier(type) ? find_value(type) : ValueRef();
+  const bool is_scalar = value && !value.is_null() && !value.is_compound() &&
+                         (!value.is_expression() || value.is_template());
+  erase_blocks_named(type, /*with_argument=*/true);
+  if (!is_scalar && text::is_identifier(type)) note_blocks(storage(), may_be_unset_note, type);
+}
+
+TFPP_INLINE void BodyStore::erase_blocks_named(std::string_view name, bool with_argument) {
   const std::string type(name);
   change_or_undo(storage(), {}, [&] { reject_path(row(), items(), type); });
   if (with_argument) erase(type);
   if (!may_have_blocks(type)) return;
   Tape kept;
+  Tape erased;
   for (const ItemRef item : items())
-    if (!is_block_of(item, type) && !is_generator_of(item, type)) kept.append(item);
+    (is_block_of(item, type) || is_generator_of(item, type) ? erased : kept).append(item);
   replace_items(kept.items());
+  for (const BlockRef block : erased.items().blocks())
+    if (!block.is_known()) note_emptied(provided_type(block));
+}
+
+TFPP_INLINE void BodyStore::note_emptied(std::string_view path, const std::source_location& where,
+                                         bool is_attribute) {
+  const std::string own(path);
+  note_blocks(storage(), emptied_note,
+              is_known(where) ? joined({own, " ", text::printable(to_text(where))}) : own);
+  if (is_attribute) note_blocks(storage(), attribute_note, own);
+}
+
+TFPP_INLINE void BodyStore::take_notes(std::string_view type, const BodyStore& edited) {
+  lift_notes(storage(), type, edited.storage(), /*is_new=*/false);
 }
 
 TFPP_INLINE void BodyStore::add_to_list(const Name& name, std::initializer_list<ValueView> elements,
@@ -208,6 +233,7 @@ TFPP_INLINE void BodyStore::add_block(const Name& type, Labels labels,
 TFPP_INLINE void BodyStore::add_blocks(const Name& type, Labels labels, const StoredValue& value,
                                        const std::source_location& where) {
   change_or_restore([&] { nest_objects(storage(), type, labels, value, node_of(value), where); });
+  if (node_of(value).elements_or_self().empty()) note_emptied(type.view(), where);
 }
 
 TFPP_INLINE void BodyStore::add_blocks(const Name& type, Labels labels,
@@ -215,12 +241,15 @@ TFPP_INLINE void BodyStore::add_blocks(const Name& type, Labels labels,
                                        FunctionRef<void(BodySink)> list) {
   // `change_or_restore` keeps these items alive.
   const Items before = items();
+  bool is_empty = true;
   change_or_restore([&] {
     list([&](const BodyStore& body) {
+      is_empty = false;
       if (&body == this) return add_block(type, labels, with_items(before), where);
       add_block(type, labels, body, where);
     });
   });
+  if (is_empty) note_emptied(type.view(), where);
 }
 
 TFPP_INLINE void BodyStore::add_block(const BodyStore& block) {
@@ -247,6 +276,8 @@ TFPP_INLINE void BodyStore::change_or_restore(FunctionRef<void()> change) {
   const grammar::BlockType& own_row = row();
   const BlockRef head = node();
   const Items before = items();
+  BodyStorage notes;
+  if (storage().has_notes_outside()) notes.set_notes(storage().notes());
   try {
     change();
   } catch (...) {
@@ -255,6 +286,7 @@ TFPP_INLINE void BodyStore::change_or_restore(FunctionRef<void()> change) {
     } else {
       *this = copy_of(own_row, head, before);
     }
+    storage().set_notes(head && own_row == grammar::resource_block ? head.notes() : notes.notes());
     throw;
   }
 }

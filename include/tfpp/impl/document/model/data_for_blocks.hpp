@@ -80,6 +80,7 @@ class DataForBlocks {
   /// Sets the member `name` of the data in `body`.
   void set_in(BodyStorage& body, const Name& name, ValueRef value,
               const std::source_location& where) {
+    if (body.first_block() && is_attribute(body, name)) make_way(body, name, value);
     if (is_for_loaded_blocks(body, name, value)) {
       Tape items;
       replace_blocks(items, body, name, value, where);
@@ -123,11 +124,29 @@ class DataForBlocks {
 
  private:
   /// Data that was written as nested blocks is loaded as such, and new data must replace it. Blocks
-  /// that the program has built are not replaced.
+  /// that the program has built are not replaced, except by `make_way`.
   static bool is_for_loaded_blocks(BodyStorage& body, const Name& type, ValueRef value) {
     if (!value.is_compound() || !body.index().may_be_block(Access::key(type))) return false;
     const BlockRef first = body.first_block(type.view());
     return first && !first.is_built() && first.label_count() == 0 && may_be_blocks(value, 1);
+  }
+
+  /// Returns whether `name` is an attribute that looks like a block.
+  static bool is_attribute(const BodyStorage& body, const Name& name) {
+    const ArgumentRef argument = body.argument(Access::key(name));
+    return (argument && argument.looks_like_blocks()) ||
+           attributes_of(body.block())[name.view()].is_attribute_today();
+  }
+
+  /// Removes the blocks of such an attribute, except those whose comments `value` will inherit.
+  static void make_way(BodyStorage& body, const Name& name, ValueRef value) {
+    const bool inherits = is_for_loaded_blocks(body, name, value);
+    Tape kept;
+    for (const ItemRef item : body.items()) {
+      if (!is_generator_of(item, name.view()) && (inherits || !is_block_of(item, name.view())))
+        kept.append(item);
+    }
+    if (kept.size() != body.items().bytes().size()) assign(body, kept);
   }
 
   static void assign(BodyStorage& body, const Tape& items) {

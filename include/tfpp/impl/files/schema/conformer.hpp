@@ -5,6 +5,7 @@
 #include <tfpp/impl/document/model/blocks_of_value.hpp>
 #include <tfpp/impl/document/model/body_object.hpp>
 #include <tfpp/impl/document/model/comment_functions.hpp>
+#include <tfpp/impl/document/model/emptied_blocks.hpp>
 #include <tfpp/impl/document/model/json_comments.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/impl/document/write/data_blocks.hpp>
@@ -42,6 +43,7 @@ class Conformer {
     if (!parent) resource_ = schema;
     const AttributeBlocks outer = enter(block.row(), block.type(), block.label(0), block.label(1));
     const std::size_t at = builder_.open_like(block);
+    judge_emptied(at, block, schema);
     const Properties properties = properties_of(element_of(block));
     Siblings siblings = siblings_among(block.row(), schema, properties);
     std::map<std::string_view, BlockRef> first_blocks;
@@ -142,7 +144,10 @@ class Conformer {
         property.word ? property.word.as_key() : text::KeyText::from_text(property.name);
     const std::size_t at =
         builder_.open_block(*body.row, type, {labels, body.label_count}, property.where);
-    if (const BlockRef block = body.at.as_block()) builder_.copy_flags(at, block);
+    if (const BlockRef block = body.at.as_block()) {
+      builder_.copy_flags(at, block);
+      judge_emptied(at, block, schema);
+    }
     const ValueRef object = body.at.as_value();
     const std::size_t items = tape_.size();
     append_comments_on(object, CommentPlace::above, Attachment::block);
@@ -157,6 +162,19 @@ class Conformer {
     }
     builder_.close_block(at);
     position_ = outer;
+  }
+
+  /// Notes on the copy at `at` what the schema says about the names that `block` has left empty.
+  void judge_emptied(std::size_t at, BlockRef block, SchemaItem schema) {
+    for (const MemberRef note : block.notes()) {
+      if (note.key.text() != emptied_note) continue;
+      SchemaItem item = schema;
+      for (std::string_view rest = path_in(note); item && !rest.empty();)
+        item = item[take_name_of(rest)];
+      if (!item) continue;
+      const std::string_view key = item.is_attribute_as_blocks() ? attribute_note : may_be_unset_note;
+      if (!has_note_on(block.notes(), key, path_in(note))) builder_.note(at, key, path_in(note));
+    }
   }
 
   /// Moves `position_` into a block, and returns the earlier position.

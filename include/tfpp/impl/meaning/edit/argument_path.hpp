@@ -157,7 +157,7 @@ class ArgumentPath {
   AttributeBlocks position_{};
   bool is_attribute_ = false;
   /// Whether `conform` or a typed class has made the list of nested blocks. Any other list is
-  /// removed like an ordinary argument, which leaves what is deployed alone.
+  /// removed like an ordinary argument, and the writer then asks what the program means.
   bool was_built_as_blocks_ = false;
   /// Whether each object in the argument must keep all its members.
   bool is_complete_ = false;

@@ -7,6 +7,7 @@
 #include <tfpp/impl/document/model/attribute_positions.hpp>
 #include <tfpp/impl/document/model/body_object.hpp>
 #include <tfpp/impl/document/model/data_for_blocks.hpp>
+#include <tfpp/impl/document/model/emptied_blocks.hpp>
 #include <tfpp/impl/document/model/item_paths.hpp>
 #include <tfpp/impl/document/view/path.hpp>
 #include <tfpp/impl/document/write/data_blocks.hpp>
@@ -287,16 +288,59 @@ class PathSetter {
   const ValueView& value_;
 };
 
+/// Returns the names in a path of `set_in` that a provider may define, joined with dots.
+inline std::string provider_names_in(std::string_view path) {
+  std::string names;
+  while (!path.empty()) {
+    const std::string_view name = path.substr(0, text::identifier_length(path));
+    path.remove_prefix(name.empty() ? 1 : name.size());
+    if (name.empty() || name == grammar::dynamic_block.name ||
+        name == grammar::dynamic_content_block.name)
+      continue;
+    names.append(names.empty() ? "" : ".").append(name);
+  }
+  return names;
+}
+
+/// Does what `set_inside` does for an absent value, and records the names that lose their last
+/// block.
+inline std::optional<std::string> remove_inside(BodyStore& body, const std::string& path) {
+  const std::string names = provider_names_in(path);
+  const BodyStore before = body;
+  const ValueView absent = std::nullopt;
+  std::optional<std::string> name =
+      PathSetter(path, absent).set(body, StepScanner(path), attributes_of(body.node()));
+  if (name) return name;
+  if (!names.empty() && count_unset(body.items(), names) > count_unset(before.items(), names))
+    body.note_emptied(names);
+  for (const BlockRef block : before.items().blocks())
+    if (is_dynamic_block(block) && count_unset(body.items(), block.label(0)) != 0)
+      body.note_emptied(block.label(0));
+  return std::nullopt;
+}
+
+/// Records that the caller is about to remove the argument `name`, if it may stand for blocks.
+inline void note_removal(BodyStore& body, const std::string& name) {
+  const ValueRef value = text::is_identifier(name) ? body.find_value(name) : ValueRef();
+  if (value && (value.is_compound() || (value.is_expression() && !value.is_template())))
+    body.note_emptied(name, no_location, body.items().argument(name).looks_like_blocks());
+}
+
 TFPP_INLINE std::optional<std::string> set_inside(BodyStore& body, std::string_view path,
                                                   const ValueView& value) {
-  // An ordinary argument takes constant time.
-  if (text::is_identifier(path) && !body.may_have_blocks(path)) {
-    const ValueRef old = body.find_value(path);
-    if (!old || !old.is_list()) return std::string(path);
-  }
   // The path may be a part of the body.
   const std::string own(path);
-  return PathSetter(own, value).set(body, StepScanner(own), attributes_of(body.node()));
+  // An ordinary argument takes constant time.
+  bool is_ordinary = text::is_identifier(own) && !body.may_have_blocks(own);
+  if (const ValueRef old = is_ordinary ? body.find_value(own) : ValueRef())
+    is_ordinary = !old.is_list();
+  if (!value.is_absent()) {
+    if (is_ordinary) return own;
+    return PathSetter(own, value).set(body, StepScanner(own), attributes_of(body.node()));
+  }
+  std::optional<std::string> name = is_ordinary ? own : remove_inside(body, own);
+  if (name) note_removal(body, *name);
+  return name;
 }
 
 }  // namespace tfpp::detail

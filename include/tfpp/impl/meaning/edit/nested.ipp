@@ -282,6 +282,7 @@ inline void edit_copies(BodyStore& block, const std::string& type, BodyEdit edit
   for (std::size_t i = 0; i < after.size(); ++i) {
     const OpenIterator open(iterators[i]);
     edit(after[i]);
+    block.take_notes(type, after[i]);
     if (is_same(before[i], after[i])) continue;
     open.check_added(block, store_of(before[i]).items(), store_of(after[i]).items());
     ++pending;
@@ -315,8 +316,12 @@ TFPP_INLINE void reject_nested(const BodyStore& block, std::string_view type,
 
 TFPP_INLINE void erase_nested(BodyStore& block, std::string_view type) {
   const ArgumentRef argument = block.items().argument(type);
-  block.erase_items(type, !blocks_in_argument(block, argument, type).empty() ||
-                              may_hide_blocks(block, argument, type));
+  const bool with_argument =
+      !blocks_in_argument(block, argument, type).empty() || may_hide_blocks(block, argument, type);
+  const bool is_attribute = argument && argument.looks_like_blocks();
+  const std::string own(type);
+  block.erase_blocks_named(own, with_argument);
+  if (with_argument) block.note_emptied(own, no_location, is_attribute);
 }
 
 TFPP_INLINE void edit_nested(BodyStore& block, std::string_view type, BodyEdit edit) {

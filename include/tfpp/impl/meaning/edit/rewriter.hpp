@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/document/model/argument_comments.hpp>
+#include <tfpp/impl/document/model/emptied_blocks.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
 #include <tfpp/impl/document/view/block_walk.hpp>
@@ -26,6 +27,7 @@ namespace tfpp::detail {
 /// - `{inner_note, b}`: `Scope::inner` chose `b`.
 /// - `{rendered_note, rendered_note}`: `render_template` wrote the block.
 /// - `{added_local_note, b}`, `{orphaned_local_note, b}`: see data_source_locals.hpp.
+/// - The notes of emptied_blocks.hpp, which hold no addresses.
 using ScopeNotes = std::set<std::pair<std::string, std::string>>;
 inline constexpr std::string_view rendered_note = "rendered";
 inline constexpr std::string_view former_name_note = "from";
@@ -119,8 +121,13 @@ class BlockRewriter {
       return replace_(address.text(), TextRole::native, names_)
           .value_or(std::string(address.text()));
     };
-    for (const auto [used, other] : block.notes())
-      builder_.note(at, replaced(used), replaced(other));
+    for (const MemberRef note : block.notes()) {
+      if (is_about_blocks(note)) {
+        builder_.note(at, note.key.text(), note.value.text());
+      } else {
+        builder_.note(at, replaced(note.key), replaced(note.value));
+      }
+    }
     return at;
   }
 
