@@ -143,7 +143,8 @@ class Lifecycle : public FluentBody<Lifecycle>, public WithPreconditions<Lifecyc
   }
 
   /// Sets the attributes whose changes Terraform ignores, as traversals relative to the resource.
-  /// A second call throws `Error` if it would drop some of them; call `erase` first to replace them.
+  /// A second call throws `Error` if it would drop some of them; call `erase` first to replace
+  /// them.
   ///
   ///     .ignore_changes({"ami", R"(tags["Name"])"})  // ignore_changes = [ami, tags["Name"]]
   ///

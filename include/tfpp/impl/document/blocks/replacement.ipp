@@ -101,7 +101,8 @@ TFPP_INLINE void set_entry(BodyStore& body, const Name& name, std::string_view k
 
 TFPP_INLINE void set_collection(BodyStore& body, const Name& name, const ValueView& value,
                                 std::source_location where) {
-  if (body.find_value(name) && !is_replaceable(body)) return replace_collection(body, name, value, where);
+  if (body.find_value(name) && !is_replaceable(body))
+    return replace_collection(body, name, value, where);
   body.set(name, value, where);
 }
 

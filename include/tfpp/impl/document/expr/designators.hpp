@@ -50,7 +50,7 @@ concept ViewedByTemplate = !std::derived_from<T, View> &&
 
 /// Declares an overload of `set` that only `{.name = {{key, value}}}` selects. No constructor can
 /// tell those braces from `{{key, value}}`.
-#define TFPP_REJECT_DESIGNATED_OBJECT(Key)                \
+#define TFPP_REJECT_DESIGNATED_OBJECT(Key)                 \
   TFPP_MISTAKE("write {{key, value}}, not {.key = value}", \
                void set(Key&&, const ::tfpp::detail::DesignatedObject&))
 

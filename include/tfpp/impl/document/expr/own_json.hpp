@@ -2,7 +2,7 @@
 #pragma once
 
 namespace boost::json {
-class value;  // NOLINT(readability-identifier-naming)
+class value;            // NOLINT(readability-identifier-naming)
 struct value_from_tag;  // NOLINT(readability-identifier-naming)
 template <class T>
 struct value_to_tag;  // NOLINT(readability-identifier-naming)

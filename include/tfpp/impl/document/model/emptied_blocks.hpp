@@ -45,8 +45,8 @@ inline bool has_note_on(NodeRange<MemberRef> notes, std::string_view key,
 /// Adds a note to `body`, unless it has one for that path, or no provider defines its blocks.
 TFPP_NOINLINE inline void note_blocks(BodyStorage& body, std::string_view key,
                                       std::string_view value) {
-  const bool has_provider_blocks =
-      body.row().content == grammar::Content::provider_schema || body.row() == grammar::dynamic_block;
+  const bool has_provider_blocks = body.row().content == grammar::Content::provider_schema ||
+                                   body.row() == grammar::dynamic_block;
   if (has_provider_blocks && !has_note_on(body.notes(), key, value.substr(0, value.find(' '))))
     body.add_note(key, value);
 }
@@ -127,6 +127,22 @@ inline bool is_undecided(BlockRef resource, MemberRef note) {
           has_note_on(resource.notes(), attribute_note, path)) &&
          !has_note_on(resource.notes(), may_be_unset_note, path) &&
          count_unset(resource.items(), path) != 0;
+}
+
+/// Explains a note that `is_undecided`.
+inline std::string emptied_detail(MemberRef note) {
+  const std::string_view path = path_in(note);
+  const std::string_view line = note.value.text().substr(path.size());
+  const std::size_t dot = path.rfind('.');
+  const bool is_nested = dot != std::string_view::npos;
+  const std::string_view name = is_nested ? path.substr(dot + 1) : path;
+  return joined({line.empty() ? "An edit" : "The call at", line, " left no ", name,
+                 " block, so the provider would keep those that are deployed. To delete them all, "
+                 "call set(\"",
+                 name, "\", List{})", is_nested ? " on the body of " : "",
+                 is_nested ? path.substr(0, dot) : "", "; to stop managing them, call erase(\"",
+                 name, "\").",
+                 line.empty() ? "" : " Put that call before the one that adds the blocks."});
 }
 
 }  // namespace tfpp::detail

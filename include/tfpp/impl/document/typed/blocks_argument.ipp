@@ -71,7 +71,7 @@ TFPP_INLINE bool PendingBlocks::replaces(ItemRef item) const {
 
 inline bool loses_items(BlockRef before, BlockRef after) {
   return loses_elements(node_of(Value(BodyObject{before.items()})),
-                                             node_of(Value(BodyObject{after.items()})));
+                        node_of(Value(BodyObject{after.items()})));
 }
 
 TFPP_INLINE void PendingBlocks::replace_in(BodyStore& body, bool may_drop) const {

@@ -172,7 +172,8 @@ class Conformer {
       for (std::string_view rest = path_in(note); item && !rest.empty();)
         item = item[take_name_of(rest)];
       if (!item) continue;
-      const std::string_view key = item.is_attribute_as_blocks() ? attribute_note : may_be_unset_note;
+      const std::string_view key =
+          item.is_attribute_as_blocks() ? attribute_note : may_be_unset_note;
       if (!has_note_on(block.notes(), key, path_in(note))) builder_.note(at, key, path_in(note));
     }
   }

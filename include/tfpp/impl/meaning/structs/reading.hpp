@@ -33,7 +33,7 @@ consteval bool needs_struct_reader() {
   if constexpr (ReadByProgram<T>) {
     return false;
   } else if constexpr (PlainStruct<T> || std::is_enum_v<T> || is_std_optional<T> || FixedList<T> ||
-                IntegerKeyed<T> || EnumKeyed<T> || PathLike<T> || std::same_as<T, Number>) {
+                       IntegerKeyed<T> || EnumKeyed<T> || PathLike<T> || std::same_as<T, Number>) {
     return true;
   } else if constexpr (KeyedRange<T>) {
     return needs_struct_reader<MappedOf<T>>();
