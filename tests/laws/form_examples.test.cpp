@@ -221,7 +221,7 @@ BOOST_AUTO_TEST_CASE(the_index_of_an_import_is_checked_for_any_target) {
   BOOST_TEST(plan_offline(doc).diagnostics.has_errors());
 }
 
-BOOST_AUTO_TEST_CASE(removing_a_list_of_rules_leaves_the_deployed_rules_alone) {
+BOOST_AUTO_TEST_CASE(removing_a_list_of_rules_does_not_delete_the_deployed_rules) {
   const Document listed =
       from_hcl("resource \"aws_security_group\" \"web\" {\n  ingress = [{ from_port = 22 }]\n}\n",
                schemas());

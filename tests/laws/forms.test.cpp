@@ -269,7 +269,11 @@ void add_block_edits(const Place& place, std::vector<Edit>& edits) {
   const PlainPath& path = place.path;
   const std::vector<std::size_t> blocks = place.blocks();
   const bool is_single = blocks.size() == 1 && !place.is_generated();
-  const auto erase_blocks = [&path](auto& body) { body.erase_blocks(path.name); };
+  const auto erase_blocks = [&path](auto& body) {
+    body.erase_blocks(path.name);
+    // The writer asks what an attribute without blocks means. `erase` answers that.
+    if (path.position.is_attribute() && !body.has(path.name)) body.erase(path.name);
+  };
   edits.push_back({"erase_blocks",
                    [&path, erase_blocks](Block& b) { in_body(b, path, erase_blocks); },
                    [&path](PlainItem& body) { erase_name(body, path.name); }});

@@ -33,6 +33,7 @@ tfpp_add_constraints(
   literals.fail.cpp
   matchers.fail.cpp
   ostream.fail.cpp
+  own_json.fail.cpp
   settings.fail.cpp
   templates.fail.cpp
   typed.fail.cpp

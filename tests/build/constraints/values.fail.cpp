@@ -384,6 +384,12 @@ void f() { set({.a = List{1}}); }
 #elif defined(CASE_designator_with_string)
 // expect-first-error: not [{][.]key = value[}] || non-aggregate|no matching|no viable|cannot convert|could not convert
 void f() { set({.a = std::string("x")}); }
+#elif defined(CASE_designator_with_an_object_in_a_block)
+// expect-first-error: not [{][.]key = value[}] || non-aggregate|no matching|no viable|cannot convert|could not convert
+void f() { Resource("a", "b").set("a", {.b = {{"c", 1}}}); }
+#elif defined(CASE_designator_with_an_object_in_an_object)
+// expect-first-error: not [{][.]key = value[}] || non-aggregate|no matching|no viable|cannot convert|could not convert
+void f() { Object().set("a", {.b = {{"c", 1}}}); }
 #elif defined(CASE_comment_in_an_object)
 // expect-error: has no member named .comment.|no member named .comment.
 void f() { Object().comment("text"); }

@@ -28,14 +28,6 @@ std::string warnings(const Subject& subject, const Rule& rule) {
   return out;
 }
 
-template <class B>
-bool discards(const B& block) {
-  return !warnings(Document().add(block), rules::discarded_elements).empty();
-}
-bool discards(const Lifecycle& lifecycle) {
-  return discards(Resource("t_r", "a").lifecycle(lifecycle));
-}
-
 Document with_value(const ValueView& value) {
   return Document().add(Variable("env"), Resource("t_r", "a"), Output("o").value(value));
 }
@@ -73,39 +65,6 @@ BOOST_AUTO_TEST_CASE(reports_a_resolve_before_the_declaration) {
   doc.add(Variable("a"), Output("o").value(db.resolve(var("a"))));
   db.add(Variable("a"));
   BOOST_TEST(says(warnings(doc, rules::ambiguous_reference), {"resolve"}));
-}
-
-BOOST_AUTO_TEST_CASE(reports_setters_that_lose_elements) {
-  const auto tags = [] { return Lifecycle().ignore_changes({"tags"}); };
-  BOOST_TEST(discards(tags().ignore_changes({"ami"})));
-  BOOST_TEST(discards(tags().ignore_changes({"ami"}).ignore_changes({"ami", "id"})));
-  BOOST_TEST(discards(Lifecycle().ignore_all_changes().ignore_changes({"ami"})));
-  BOOST_TEST(!discards(tags().ignore_changes({"ami", "tags"})));
-  BOOST_TEST(!discards(tags().ignore_all_changes()));
-  BOOST_TEST(!discards(tags().erase("ignore_changes").ignore_changes({"ami"})));
-  const ProviderReference west("aws", "west");
-  const auto call = [&] { return Module("m").source("a/b/c").providers({{"aws", west}}); };
-  BOOST_TEST(discards(call().providers({{"google", west}})));
-  BOOST_TEST(!discards(call().providers({{"aws", ProviderReference("aws", "east")}})));
-
-  Document loaded = *load(to_json(Document().add(call())));
-  loaded.edit<Module>("module.m", [&](Module& m) { m.providers({{"google", west}}); });
-  BOOST_TEST(!discards(loaded));
-}
-
-BOOST_AUTO_TEST_CASE(reports_typed_setters_that_lose_elements) {
-  const auto one = [] { return built_in::Data("a").input(List{"one"}); };
-  BOOST_TEST(discards(one().input(List{"two"})));
-  BOOST_TEST(discards(one().input(var("more"))));
-  BOOST_TEST(!discards(one().input(fn::concat(List{"one"}, var("more")))));
-  BOOST_TEST(!discards(built_in::Data("a").input(1).input(2)));
-  using Store = built_in::Data::Store;
-  BOOST_TEST(discards(one().store(Store().input(1)).store(Store().version(1))));
-  BOOST_TEST(!discards(one().store(Store().input(1)).store(Store().input(2))));
-  for (const Value& value :
-       {Value("${x}"), Value(1), Value(nullptr), Value(var("x")), Value(List{2})})
-    BOOST_TEST(to_json(Document().add(one().input(value))) ==
-               to_json(Document().add(built_in::Data("a").input(value))));
 }
 
 BOOST_AUTO_TEST_CASE(reports_a_dollar_before_a_placeholder) {

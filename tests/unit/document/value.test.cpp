@@ -95,6 +95,23 @@ BOOST_AUTO_TEST_CASE(expressions_are_found_at_any_depth) {
   BOOST_TEST(!Value(List{1, {{"a", List{"${x}"}}}}).holds_expression());
 }
 
+BOOST_AUTO_TEST_CASE(braces_copy_a_list_unless_the_type_is_deduced) {
+  struct Service {
+    List<> ports;
+    explicit Service(const List<>& given) : ports{given} {}
+  };
+  const List<> ports{80, 443};
+  const List<> assigned = {ports};
+  const auto deduced{ports};
+  BOOST_TEST(json_of(Service(ports).ports) == "[80,443]");
+  BOOST_TEST(json_of(assigned) == "[80,443]");
+  BOOST_TEST(json_of(deduced) == "[80,443]");
+  BOOST_TEST(json_of(List{ports}) == "[[80,443]]");
+  BOOST_TEST(json_of(List{List{List{1}}}) == "[[[1]]]");
+  BOOST_TEST(json_of(List{ports, List{1}}) == "[[80,443],[1]]");
+  BOOST_TEST(json_of(List{List{1}, {{"k", 2}}}) == R"([[1],{"k":2}])");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(as_json)
