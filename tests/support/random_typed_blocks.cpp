@@ -14,7 +14,7 @@ bool RandomBody::set_typed(tfpp::Terraform& block, std::string_view name, int /*
 bool RandomBody::add_typed(tfpp::Terraform& block, std::string_view name, int depth) {
   if (name == "required_providers") {
     block.required_provider("aws", {.source = "hashicorp/aws", .version = "~> 5.0"})
-        .required_provider(values_.provider_name(), {.source = "a/b"})
+        .required_provider(values_.provider_name(), {.source = "a/b", .version = "1"})
         .required_provider("own", {.configuration_aliases = {"own.a", "own.b"}});
     return true;
   }

@@ -48,8 +48,8 @@ BOOST_AUTO_TEST_CASE(a_repeated_provider_is_replaced_in_place) {
   BOOST_TEST(body_text(Terraform()
                            .required_provider("aws", {.version = "1"})
                            .required_provider("b", {.version = "2"})
-                           .required_provider("aws", {.source = "x/aws"})) ==
-             R"({"required_providers":{"aws":{"source":"x/aws"},"b":{"version":"2"}}})");
+                           .required_provider("aws", {.version = "3"})) ==
+             R"({"required_providers":{"aws":{"version":"3"},"b":{"version":"2"}}})");
 }
 
 BOOST_AUTO_TEST_CASE(required_providers_form_a_single_block) {

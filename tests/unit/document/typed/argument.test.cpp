@@ -66,16 +66,20 @@ BOOST_AUTO_TEST_CASE(check_reports_the_line_of_the_setter) {
 }
 
 BOOST_AUTO_TEST_CASE(a_single_object_is_replaced) {
-  BOOST_TEST(body_of(Gateway("a").main(Gateway::Main({.port = 1}).label("x")).main([](auto& main) {
-               main.port(2);
-             })) == R"("main":{"port":2})");
+  Gateway gateway = Gateway("a").main(Gateway::Main({.port = 1}));
+  BOOST_TEST(body_of(gateway.main([](auto& main) { main.port(2).label("x"); })) ==
+             R"("main":{"port":2,"label":"x"})");
+  BOOST_TEST(rejects([&] { gateway.main(Gateway::Main({.port = 3})); }, {"drop", "main"}));
 }
 
 BOOST_AUTO_TEST_CASE(an_object_is_appended_but_a_collection_replaces) {
   const Gateway::Listeners one({.port = 1});
   Gateway gateway = Gateway("a").listeners(one).listeners([](auto& it) { it.port(2); });
   BOOST_TEST(body_of(gateway) == R"("listeners":[{"port":1},{"port":2}])");
+  BOOST_TEST(rejects([&] { gateway.listeners(std::vector{one}); }, {"drop", "listeners"}));
+  gateway.erase("listeners");
   BOOST_TEST(body_of(gateway.listeners(std::vector{one})) == R"("listeners":[{"port":1}])");
+  gateway.erase("listeners");
   gateway.listeners(var("all"));
   BOOST_TEST(rejects([&] { gateway.listeners(one); }, {"listeners (", "not a literal collection"}));
   BOOST_TEST(body_of(gateway) == R"("listeners":"${var.all}")");
@@ -186,6 +190,8 @@ BOOST_AUTO_TEST_CASE(a_list_of_designators_replaces_the_objects) {
   Network call = net().rules({{.cidrs = {"a"}, .port = 443}, {.cidrs = {"b"}, .port = 80}});
   BOOST_TEST(options_of(call) ==
              R"("rules":[{"cidrs":["a"],"port":443},{"cidrs":["b"],"port":80}])");
+  BOOST_TEST(rejects([&] { call.rules({}); }, {"drop", "rules"}));
+  call.erase("rules");
   BOOST_TEST(options_of(call.rules({})) == R"("rules":[])");
   BOOST_TEST(body_of(Gateway("a").mirrors({{.port = 1}})) == R"("mirrors":[{"port":1}])");
 }

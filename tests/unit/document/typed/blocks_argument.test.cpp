@@ -18,13 +18,15 @@ using fixtures::needs::Site;
 BOOST_AUTO_TEST_SUITE(typed_blocks_argument)
 
 BOOST_AUTO_TEST_CASE(a_single_block_is_replaced_in_place) {
-  Server web = server().boot(Server::Boot().key("k")).size(1);
+  Server web = server().boot(Server::Boot().size(1)).size(1);
   BOOST_TEST(body_of(web.boot(Server::Boot().size(2))) ==
              R"("name":"n","boot":{"size":2},"size":1)");
+  BOOST_TEST(rejects([&] { web.boot(Server::Boot().key("k")); }, {"drop", "boot"}));
+  BOOST_TEST(body_of(web.boot(std::nullopt)) == R"("name":"n","size":1)");
+  web = server().boot({}).size(1);
   web.boot(dynamic_blocks(var("b"), [](auto&, const Iterator&) {}));
   BOOST_TEST(body_of(web) ==
              R"("name":"n","dynamic":{"boot":{"for_each":"${var.b}","content":{}}},"size":1)");
-  BOOST_TEST(body_of(web.boot({})) == R"("name":"n","boot":{},"size":1)");
   BOOST_TEST(body_of(web.boot(std::nullopt)) == R"("name":"n","size":1)");
 }
 
