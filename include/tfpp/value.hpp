@@ -389,6 +389,8 @@ List(std::initializer_list<ValueView>)->List<0>;
 // A list in braces becomes an element instead of being copied.
 template <int Nesting>
 explicit List(List<Nesting>) -> List<Nesting + 1>;
+template <std::derived_from<List<0>> Derived>
+requires(!std::same_as<Derived, List<0>>) explicit List(Derived)->List<1>;
 /// @endcond
 
 }  // namespace tfpp

@@ -28,14 +28,13 @@ using tfpp_test::this_file;
 using Edit = std::function<void(Resource&)>;
 
 const Schemas& schemas() {
-  static const Schemas all = parse_schemas(R"({"format_version": "1.0", "provider_schemas": {
+  static const Schemas all = *parse_schemas(R"({"format_version": "1.0", "provider_schemas": {
     "registry.terraform.io/hashicorp/aws": {"resource_schemas": {"aws_security_group": {"block": {
       "attributes": {"ingress": {"optional": true, "computed": true,
                                  "type": ["set", ["object", {"from_port": "number"}]]}}}}}},
     "registry.terraform.io/hashicorp/acme": {"resource_schemas": {"acme_wall": {"block": {
       "attributes": {"rule": {"optional": true, "computed": true,
-                              "type": ["set", ["object", {"port": "number"}]]}}}}}}}})")
-                                 .value();
+                              "type": ["set", ["object", {"port": "number"}]]}}}}}}}})");
   return all;
 }
 
@@ -129,6 +128,8 @@ BOOST_AUTO_TEST_CASE(removing_the_last_rule_needs_a_choice_in_every_form) {
   }
   BOOST_TEST(asks(Resource(listed).set_in("ingress", std::nullopt)));
   BOOST_TEST(asks(group().dynamic(ports()).erase("dynamic")));
+  BOOST_TEST(
+      group().dynamic(ports()).set_in("dynamic.ingress", std::nullopt).get("ingress").is_list());
 }
 
 BOOST_AUTO_TEST_CASE(a_nested_attribute_needs_the_choice_too) {

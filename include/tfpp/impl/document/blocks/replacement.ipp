@@ -81,16 +81,17 @@ TFPP_INLINE void fail_dropped_elements(std::string_view place, std::string_view 
 
 TFPP_NOINLINE inline void replace_collection(BodyStore& body, const Name& name,
                                              const ValueView& value, std::source_location where) {
-  const Value before(Stored{body.find_value(name)});
-  body.change_or_restore([&] {
-    body.set(name, value, where);
-    const ArgumentRef after = body.items().argument(name.view());
-    if (!after) return;
-    const bool takes_all = after.reading() == grammar::Reading::all_or_relative_traversals;
-    if (takes_all && after.value().is_text()) return;
-    if ((takes_all && node_of(before).is_text()) || loses_elements(node_of(before), after.value()))
-      fail_dropped_elements(place_of_call(body, where), name.view());
-  });
+  Tape items;
+  items.append(body.items());
+  const ValueRef before = items.items().value(name.view());
+  body.set(name, value, where);
+  const ArgumentRef after = body.items().argument(name.view());
+  if (!after) return;
+  const bool takes_all = after.reading() == grammar::Reading::all_or_relative_traversals;
+  if (takes_all && after.value().is_text()) return;
+  if (!(takes_all && before.is_text()) && !loses_elements(before, after.value())) return;
+  body.replace_items(items.items());
+  fail_dropped_elements(place_of_call(body, where), name.view());
 }
 
 TFPP_INLINE void set_entry(BodyStore& body, const Name& name, std::string_view key,

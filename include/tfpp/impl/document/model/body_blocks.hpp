@@ -128,8 +128,7 @@ inline void nest_body(BodyStorage& parent, const Name& type, Labels labels, cons
     const bool validated = row == grammar::provider_nested_block && !body.needs_validation();
     finish_nested(parent, at, row, type, body.depth(), validated);
   });
-  if (body.has_notes_outside()) [[unlikely]]
-    lift_notes(parent, type.view(), body, /*is_new=*/true);
+  pass_notes(parent, type.view(), body, /*is_new=*/true);
 }
 
 /// The general path for the arguments of a nested block. Returns their greatest nesting depth.
@@ -243,8 +242,7 @@ inline void nest_block(BodyStorage& parent, const BodyStorage& nested,
     parent.note_comments(nested.comment_code());
     finish_nested(parent, at, row, name, nested.depth(), keeps_row);
   });
-  if (nested.has_notes_outside()) [[unlikely]]
-    lift_notes(parent, type, nested, /*is_new=*/true);
+  pass_notes(parent, type, nested, /*is_new=*/true);
 }
 
 /// Appends the items of a separately built body, and validates them.
@@ -272,7 +270,7 @@ inline void append_body(BodyStorage& parent, const BodyStorage& body) {
     }
     if (body.needs_validation()) make_sets_of_instances(parent);
   });
-  if (body.has_notes_outside()) lift_notes(parent, {}, body, /*is_new=*/false);
+  pass_notes(parent, {}, body, /*is_new=*/false);
 }
 
 /// Returns the greatest nesting depth of the values and blocks among `items`.

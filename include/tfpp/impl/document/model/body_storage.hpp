@@ -13,7 +13,15 @@
 
 namespace tfpp::detail {
 
+class BodyStorage;
 struct CommentCode;
+
+/// The notes of a body that is not a resource; see emptied_blocks.hpp.
+struct OutsideNotes {
+  Tape tape{};
+  /// `lift_notes`. It arrives with the first note, so a program without notes does not compile it.
+  void (*lift)(BodyStorage&, std::string_view, const BodyStorage&, bool) = nullptr;
+};
 
 /// The tape of one body or block, and the indexes that find its items. It validates nothing.
 ///
@@ -113,10 +121,12 @@ class BodyStorage {
   /// Returns the notes; see block_notes.hpp. A resource has them in its head, so that its document
   /// gets them. Any other body keeps those that `add_note` adds outside its tape.
   [[nodiscard]] NodeRange<MemberRef> notes() const noexcept;
-  [[nodiscard]] bool has_notes_outside() const noexcept { return !notes_.empty(); }
-  /// These two move the items, and are linear in the size of the body.
-  void add_note(std::string_view key, std::string_view value);
-  void set_notes(NodeRange<MemberRef> notes);
+  /// Is empty, or holds `OutsideNotes`.
+  [[nodiscard]] const Opaque& outside_notes() const noexcept { return notes_; }
+  /// Moves the items of a resource, and is linear in its size.
+  void add_note(std::string_view key, std::string_view value, decltype(OutsideNotes::lift) lift);
+  /// Goes back to the notes of an earlier `head`, which may be null, and to those `outside` it.
+  void restore_notes(BlockRef head, const Opaque& outside);
 
   /// Makes every later change fail, by a row that allows nothing.
   void mark_moved_from() noexcept;
@@ -131,12 +141,12 @@ class BodyStorage {
       write_node_size(tape_.bytes_at(0), static_cast<std::uint32_t>(tape_.size() - sizeof(Node)));
   }
   [[nodiscard]] bool is_resource() const noexcept;
+  void set_notes_in_head(std::string_view bytes);
   void link(std::size_t at, std::uint32_t hash_of_type);
 
   Tape tape_{};
   const grammar::BlockType* row_ = &grammar::unplaced_body;
   const CommentCode* comment_code_ = nullptr;
-  /// Is empty, or holds a `Tape` of notes.
   Opaque notes_{};
   std::size_t items_ = 0;
   /// Valid only if `last_block_` is not `none`.

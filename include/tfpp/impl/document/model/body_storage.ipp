@@ -152,32 +152,30 @@ TFPP_INLINE bool BodyStorage::is_resource() const noexcept {
   return items_ != 0 && row() == grammar::resource_block;
 }
 
-inline NodeRange<MemberRef> notes_on(const Tape& tape) noexcept {
-  return {tape.bytes_at(0), tape.bytes_at(tape.size())};
-}
-
 TFPP_INLINE NodeRange<MemberRef> BodyStorage::notes() const noexcept {
   if (is_resource()) return block().notes();
-  return notes_.empty() ? NodeRange<MemberRef>() : notes_on(*notes_.get<Tape>());
+  if (notes_.empty()) return {};
+  const Tape& own = notes_.get<OutsideNotes>()->tape;
+  return {own.bytes_at(0), own.bytes_at(own.size())};
 }
 
-TFPP_INLINE void BodyStorage::add_note(std::string_view key, std::string_view value) {
+TFPP_INLINE void BodyStorage::add_note(std::string_view key, std::string_view value,
+                                       decltype(OutsideNotes::lift) lift) {
   Tape all;
   all.append(notes().bytes().data(), notes().bytes().size());
   for (const std::string_view text : {key, value})
     all.append_scanned<text::json_escape>(Node{Tag::text, 0, 0, node_size(text.size())}, text);
-  set_notes(notes_on(all));
+  if (is_resource()) return set_notes_in_head(all.items().bytes());
+  notes_ = Opaque::of(OutsideNotes{all, lift});
 }
 
-TFPP_INLINE void BodyStorage::set_notes(NodeRange<MemberRef> notes) {
-  const std::string_view bytes = notes.bytes();
-  if (bytes == this->notes().bytes()) return;
-  if (!is_resource()) {
-    Tape copy;
-    copy.append(bytes.data(), bytes.size());
-    notes_ = Opaque::of(copy);
-    return;
-  }
+TFPP_INLINE void BodyStorage::restore_notes(BlockRef head, const Opaque& outside) {
+  notes_ = outside;
+  if (head && is_resource() && !head.notes().is_copy_of(block().notes()))
+    set_notes_in_head(head.notes().bytes());
+}
+
+TFPP_INLINE void BodyStorage::set_notes_in_head(std::string_view bytes) {
   const std::size_t removed = block().notes().bytes().size();
   tape_.replace(items_ - removed, removed, bytes.data(), bytes.size());
   items_ += bytes.size() - removed;

@@ -178,7 +178,7 @@ TFPP_INLINE void BodyStore::note_emptied(std::string_view path, const std::sourc
 }
 
 TFPP_INLINE void BodyStore::take_notes(std::string_view type, const BodyStore& edited) {
-  lift_notes(storage(), type, edited.storage(), /*is_new=*/false);
+  pass_notes(storage(), type, edited.storage(), /*is_new=*/false);
 }
 
 TFPP_INLINE void BodyStore::add_to_list(const Name& name, std::initializer_list<ValueView> elements,
@@ -276,8 +276,7 @@ TFPP_INLINE void BodyStore::change_or_restore(FunctionRef<void()> change) {
   const grammar::BlockType& own_row = row();
   const BlockRef head = node();
   const Items before = items();
-  BodyStorage notes;
-  if (storage().has_notes_outside()) notes.set_notes(storage().notes());
+  const Opaque notes = storage().outside_notes();
   try {
     change();
   } catch (...) {
@@ -286,7 +285,7 @@ TFPP_INLINE void BodyStore::change_or_restore(FunctionRef<void()> change) {
     } else {
       *this = copy_of(own_row, head, before);
     }
-    storage().set_notes(head && own_row == grammar::resource_block ? head.notes() : notes.notes());
+    storage().restore_notes(head, notes);
     throw;
   }
 }

@@ -142,11 +142,15 @@ class DataForBlocks {
   static void make_way(BodyStorage& body, const Name& name, ValueRef value) {
     const bool inherits = is_for_loaded_blocks(body, name, value);
     Tape kept;
+    bool has_removed = false;
     for (const ItemRef item : body.items()) {
-      if (!is_generator_of(item, name.view()) && (inherits || !is_block_of(item, name.view())))
+      if (is_generator_of(item, name.view()) || (!inherits && is_block_of(item, name.view()))) {
+        has_removed = true;
+      } else {
         kept.append(item);
+      }
     }
-    if (kept.size() != body.items().bytes().size()) assign(body, kept);
+    if (has_removed) assign(body, kept);
   }
 
   static void assign(BodyStorage& body, const Tape& items) {

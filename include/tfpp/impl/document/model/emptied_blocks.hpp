@@ -42,13 +42,23 @@ inline bool has_note_on(NodeRange<MemberRef> notes, std::string_view key,
   return false;
 }
 
+inline void lift_notes(BodyStorage& parent, std::string_view type, const BodyStorage& body,
+                       bool is_new);
+
+/// Calls `lift_notes` if `body` has any.
+inline void pass_notes(BodyStorage& parent, std::string_view type, const BodyStorage& body,
+                       bool is_new) {
+  if (const auto* const notes = body.outside_notes().get<OutsideNotes>()) [[unlikely]]
+    notes->lift(parent, type, body, is_new);
+}
+
 /// Adds a note to `body`, unless it has one for that path, or no provider defines its blocks.
 TFPP_NOINLINE inline void note_blocks(BodyStorage& body, std::string_view key,
                                       std::string_view value) {
   const bool has_provider_blocks = body.row().content == grammar::Content::provider_schema ||
                                    body.row() == grammar::dynamic_block;
   if (has_provider_blocks && !has_note_on(body.notes(), key, value.substr(0, value.find(' '))))
-    body.add_note(key, value);
+    body.add_note(key, value, lift_notes);
 }
 
 /// Removes the first name from `path`, and returns it.
@@ -100,8 +110,8 @@ inline std::size_t count_unset(Items items, std::string_view path) noexcept {
 /// Gives `parent` the notes of `body`, which is its nested block `type`.
 /// @param type empty if the items of `body` have become items of `parent`
 /// @param is_new whether `body` is a further block, whose `erase` says nothing about the others
-TFPP_NOINLINE inline void lift_notes(BodyStorage& parent, std::string_view type,
-                                     const BodyStorage& body, bool is_new) {
+inline void lift_notes(BodyStorage& parent, std::string_view type, const BodyStorage& body,
+                       bool is_new) {
   const bool is_generator = body.row() == grammar::dynamic_block;
   if (is_generator) type = body.block().label(0);
   if (parent.row() == grammar::dynamic_block) type = {};

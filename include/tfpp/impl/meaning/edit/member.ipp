@@ -149,8 +149,8 @@ class PathSetter {
 
   /// Leaves what removing an element leaves of a list: a list, which may be empty.
   static void remove_block(BodyStore& body, BlockRef removed, const AttributeBlocks& at) {
-    const std::string_view type = removed.type();
-    bool has_others = false;
+    const std::string_view type = provided_type(removed);
+    bool has_others = is_dynamic_block(removed) && body.items().argument(type);
     for (const BlockRef block : body.items().blocks())
       has_others = has_others || (block != removed && provided_type(block) == type);
     Tape kept;
