@@ -7,6 +7,7 @@
 #include <tfpp/load.hpp>
 #include <tfpp/schema.hpp>
 #include <tfpp/scope.hpp>
+#include <tfpp/stream_writer.hpp>
 #include <tfpp/tfpp.hpp>
 #include <tfpp/write_hcl.hpp>
 
@@ -83,6 +84,10 @@ BOOST_AUTO_TEST_CASE(writing_throws_after_an_empty_list_of_rules) {
 
   const Document document = Document().add(empty);
   BOOST_TEST(says(rejection([&] { return to_hcl(document); }), {"erase("}));
+  BOOST_TEST(says(rejection([&] {
+                    StreamWriter([](const char* /*data*/, std::size_t /*size*/) {}).add(empty);
+                  }),
+                  {"erase("}));
   BOOST_TEST(says(check(document).text(), {"error", "erase("}));
   BOOST_TEST(diff(document, Document().add(group().set("name", "a"))).empty());
 }

@@ -252,12 +252,13 @@ class Assembly {
   }
 
   /// Throws `Error` for the first mistake in a module; see mistakes.hpp.
-  void reject_mistakes() const {
+  void reject_mistakes(const SchemasOption& schemas = {}) const {
     for (const auto& [folder, files] : documents_by_folder()) {
       std::vector<const Document*> module;
       for (const ModuleFile& file : files) module.push_back(&*file.document);
       try {
         detail::reject_mistakes(module);
+        for (const Document* const file : module) reject_emptied(*file, schemas);
       } catch (const Error& error) {
         fail({folder, ": ", error.what()});
       }

@@ -171,6 +171,7 @@ TFPP_INLINE void BodyStore::erase_blocks_named(std::string_view name, bool with_
 
 TFPP_INLINE void BodyStore::note_emptied(std::string_view path, const std::source_location& where,
                                          bool is_attribute) {
+  TFPP_ATOMIC_STORE(emptied_finder, &find_emptied);
   const std::string own(path);
   note_blocks(storage(), emptied_note,
               is_known(where) ? joined({own, " ", text::printable(to_text(where))}) : own);

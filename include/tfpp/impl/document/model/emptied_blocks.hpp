@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/compiler.hpp>
+#include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/document/model/attribute_positions.hpp>
 #include <tfpp/impl/document/model/body_storage.hpp>
 #include <tfpp/impl/document/tape/content_key.hpp>
@@ -154,5 +155,15 @@ inline std::string emptied_detail(MemberRef note) {
                  name, "\").",
                  line.empty() ? "" : " Put that call before the one that adds the blocks."});
 }
+
+/// Calls `found` with the explanation of each note of a top-level block that `is_undecided`.
+inline void find_emptied(BlockRef block, FunctionRef<void(std::string_view)> found) {
+  for (const MemberRef note : block.notes())
+    if (is_undecided(block, note)) found(emptied_detail(note));
+}
+
+/// Is `find_emptied` from the first `emptied_note` on, so that other programs neither compile nor
+/// run the search. Use `TFPP_ATOMIC_LOAD` and `TFPP_ATOMIC_STORE`.
+TFPP_VISIBLE inline constinit decltype(&find_emptied) emptied_finder = nullptr;
 
 }  // namespace tfpp::detail

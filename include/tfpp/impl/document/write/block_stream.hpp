@@ -137,6 +137,8 @@ class BlockStream {
       current_.truncate(0);
       current_.append(tape_of(conformed).items(at));
     });
+    // The schema may have revealed an attribute without blocks.
+    if (!block.node().notes().empty()) check_writable(current_.cursor<BlockRef>());
   }
 
   /// Writes a block that has the same type and labels as the previous one.

@@ -5,6 +5,7 @@
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/document/tape/cursor.hpp>
+#include <tfpp/write_options.hpp>
 
 #include <source_location>
 #include <span>
@@ -44,7 +45,10 @@ std::source_location line_around(ItemRef item, NodeRef node) noexcept;
 void reject_mistakes(ModuleDocuments module);
 /// Throws `Error` if `document` has a mistake or a marked name; see marks.hpp.
 void check_writable(const Document& document);
-/// The same for a top-level block, without knowing what its module declares.
+/// Throws `Error` if `schemas` show that a call has left an attribute without blocks. The functions
+/// above know only the attributes of the built-in table.
+void reject_emptied(const Document& document, const SchemasOption& schemas);
+/// Like `check_writable` for a top-level block, without knowing what its module declares.
 void check_writable(BlockRef block);
 /// Throws `Error` if a string in `values` has a reference. `call` receives them.
 void reject_references_in_text(std::string_view call, ValueRef values);

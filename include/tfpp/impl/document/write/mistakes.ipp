@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
+#include <tfpp/impl/document/model/emptied_blocks.hpp>
 #include <tfpp/impl/document/model/ignore_comments.hpp>
 #include <tfpp/impl/document/write/hidden_iterators.hpp>
 #include <tfpp/impl/document/write/mistakes.hpp>
@@ -139,6 +140,14 @@ inline bool is_silenced(const Mistake& mistake) {
   return is_named;
 }
 
+/// Finds the attributes that a call has left without blocks; see emptied_blocks.hpp.
+inline void find_emptied_in(BlockRef block, FunctionRef<void(const Mistake&)> found) {
+  if (const auto find = TFPP_ATOMIC_LOAD(emptied_finder))
+    find(block, [&](std::string_view detail) {
+      found({"emptied-attribute", block, block, detail});
+    });
+}
+
 /// @param has_suspects false if the caller knows that there are none
 inline void find_mistakes(ModuleDocuments module, MistakeSink found, bool has_suspects) {
   const auto unless_silenced = [&](const Document& file, const Mistake& mistake) {
@@ -152,6 +161,11 @@ inline void find_mistakes(ModuleDocuments module, MistakeSink found, bool has_su
       if (block.items().may_hold_marks_or_suspects())
         SuspectSearch(block, is_declared, in_file).search(block.items(), block.is_built());
     }
+  }
+  for (const Document* const file : TFPP_ATOMIC_LOAD(emptied_finder) ? module : ModuleDocuments()) {
+    const auto in_file = [&](const Mistake& mistake) { unless_silenced(*file, mistake); };
+    for (const BlockTree::Entry& entry : tree_of(*file).entries())
+      find_emptied_in(block_of(*file, entry), in_file);
   }
   if (const auto in_scopes = TFPP_ATOMIC_LOAD(scope_mistake_finder))
     in_scopes(module, unless_silenced);
@@ -200,14 +214,27 @@ TFPP_INLINE void check_writable(const Document& document) {
   find_mistakes(module, &fail_in_file, /*has_suspects=*/check_unmarked(document));
 }
 
+inline void fail_unless_silenced(const Mistake& mistake) {
+  if (!is_silenced(mistake)) fail_mistake(mistake);
+}
+
+TFPP_INLINE void reject_emptied(const Document& document, const SchemasOption& schemas) {
+  if (schemas.get() == nullptr || !TFPP_ATOMIC_LOAD(emptied_finder) ||
+      !tape_of(document).items().may_hold_text(emptied_note))
+    return;
+  Access::with(schemas, document, [](const Document& conformed) {
+    for (const BlockTree::Entry& entry : tree_of(conformed).entries())
+      find_emptied_in(block_of(conformed, entry), &fail_unless_silenced);
+  });
+}
+
 inline bool declares_nothing(const LeadingNames& /*start*/) noexcept { return false; }
 
 TFPP_INLINE void check_writable(BlockRef block) {
   check_unmarked(block);
+  const auto reject = &fail_unless_silenced;
+  find_emptied_in(block, reject);
   if (!block.items().may_hold_marks_or_suspects()) return;
-  const auto reject = [](const Mistake& mistake) {
-    if (!is_silenced(mistake)) fail_mistake(mistake);
-  };
   const auto is_declared = &declares_nothing;
   SuspectSearch(block, is_declared, reject).search(block.items(), block.is_built());
 }

@@ -58,6 +58,7 @@ TFPP_INLINE bool save_document(const Document& document, const std::string& path
     fail({"cannot save ", path, ": ", loss});
   check_file_name(path, document.kind(), options);
   check_writable(document);
+  reject_emptied(document, options.write.schemas);
   WriteOptions write = options.write;
   write.override_file = write.override_file || options.override_file;
   ReplacementFile file(path);

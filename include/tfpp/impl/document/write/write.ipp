@@ -48,6 +48,7 @@ TFPP_INLINE void write_json(Output& out, const Document& document, const WriteOp
 TFPP_INLINE void write_json_chunks(ChunkWriter write, const Document& document,
                                    const WriteOptions& options) {
   check_writable(document);
+  reject_emptied(document, options.schemas);
   // The shares make any change other than an append move the tape.
   const TapeShare shares[] = {tape_of(document).share(), header_of(document).share()};
   const Items before[] = {tape_of(document).items(), header_of(document).items()};
@@ -78,6 +79,7 @@ TFPP_INLINE std::string json_to_print(const Document& document, const WriteOptio
 
 TFPP_INLINE std::string to_json(const Document& document, const WriteOptions& options) {
   detail::check_writable(document);
+  detail::reject_emptied(document, options.schemas);
   return detail::json_of(document, options);
 }
 

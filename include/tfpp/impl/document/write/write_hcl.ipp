@@ -30,6 +30,7 @@ TFPP_INLINE std::string text_in_syntax(const Document& document, const WriteOpti
 
 TFPP_INLINE std::string hcl_of(const Document& document, const WriteOptions& options) {
   check_writable(document);
+  reject_emptied(document, options.schemas);
   return text_in_syntax(document, options, Syntax::native);
 }
 

@@ -3,6 +3,7 @@
 
 #include <tfpp/compare.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
+#include <tfpp/impl/document/model/emptied_blocks.hpp>
 #include <tfpp/impl/document/write/mistakes.hpp>
 #include <tfpp/impl/meaning/edit/inserted_references.hpp>
 #include <tfpp/impl/meaning/edit/rewriter.hpp>
@@ -33,9 +34,10 @@ class ScopeMistakes {
     block_ = block_of(file, entry);
     // For addresses that the block may refer to, another that the program may mean.
     std::multimap<std::string_view, std::string_view> rivals;
-    for (const auto [key, value] : block_.notes()) {
-      const std::string_view used = key.text();
-      const std::string_view other = value.text();
+    for (const MemberRef note : block_.notes()) {
+      if (is_about_blocks(note)) continue;
+      const std::string_view used = note.key.text();
+      const std::string_view other = note.value.text();
       if (used == former_name_note) {
         check_former_name(other);
       } else if (used.empty()) {

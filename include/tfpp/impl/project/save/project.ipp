@@ -77,7 +77,7 @@ TFPP_INLINE SaveOutcome save_project(const Project& project, const std::string& 
   Assembly assembly(project.roots(), project.modules(), Access::own_files(project),
                     options.write.target, reader);
   if (!lock) require_own_states(assembly.backends(), folder);
-  assembly.reject_mistakes();
+  assembly.reject_mistakes(options.write.schemas);
   FileContents files = assembly.render(options.write, options.source_map);
   if (!lock) {
     lock.emplace(folder, options.dry_run);
