@@ -39,7 +39,8 @@ tfpp_assign(functions
   unit/meaning/evaluate/number_format unit/meaning/evaluate/unknown_values)
 tfpp_assign(project
   stored/ unit/check/testing/ unit/meaning/structs/ unit/project/
-  laws/policies laws/references laws/states unit/check/built_lint unit/files/load/broken_files
+  laws/policies laws/references laws/states unit/check/built_lint unit/check/built_mistakes
+  unit/document/write/mistakes unit/files/load/broken_files
   unit/files/source_map unit/meaning/edit/deep_merge unit/meaning/scope unit/meaning/structs)
 tfpp_assign(running
   unit/project/terraform/

@@ -678,8 +678,8 @@ class Dynamic : public FluentBody<Dynamic> {
   ///
   /// If the default iterator name would shadow an enclosing iterator or a built-in name such as
   /// `var`, a number is appended: `rule2`, `rule3`, and so on. Only iterators whose `fill` is
-  /// running on this thread count as enclosing; the lint rule `shadowed-iterator` reports the
-  /// others.
+  /// running on this thread count as enclosing. If another one is hidden, writing the document
+  /// throws.
   ///
   /// @throws Error if a name set with `iterator` would shadow an enclosing iterator, or if `fill`
   ///   adds a `dynamic` block from another shared library that shadows this one's.

@@ -252,6 +252,9 @@ void add_argument_edits(const Place& place, std::vector<Edit>& edits) {
     if (path.name.ends_with("version")) return;
     edits.push_back({"set_in", [&path, other](Block& b) { b.set_in(path.text(), value_of(other)); },
                      set_to(other)});
+    edits.push_back({"set_in(as_is)",
+                     [&path, other](Block& b) { b.set_in(path.text(), as_is(value_of(other))); },
+                     set_to(other)});
     const auto set = [&path, other](auto& body) { body.set(path.name, value_of(other)); };
     edits.push_back({"set", [&path, set](Block& b) { in_body(b, path, set); }, set_to(other)});
   }

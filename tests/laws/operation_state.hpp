@@ -71,7 +71,11 @@ struct OperationState {
   }
 
   tfpp::Value value() {
-    return value_of(one_in(4) ? random.pick(expressions) : random.pick(literals));
+    const tfpp::Value plain =
+        value_of(one_in(4) ? random.pick(expressions) : random.pick(literals));
+    if (!one_in(16)) return plain;
+    const tfpp::List with_text{plain, "${var.env}"};
+    return one_in(2) ? tfpp::as_is(with_text) : tfpp::Value(with_text);
   }
 
   const tfpp::Schemas* maybe_schemas() { return one_in(2) ? &schemas : nullptr; }

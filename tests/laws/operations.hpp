@@ -295,6 +295,12 @@ inline constexpr Operation table[] = {
      }
      s.replace(outer);
    }},
+  {"inner", [](S& s) {
+     Document outer = s.earlier;
+     Scope scope(outer, "green");
+     scope.add(scope.inner(s.document));
+     s.replace(outer);
+   }},
   {"providers", [](S& s) {
      print(implied_providers(s.document));
      require_used_providers(s.changed(), {{"aws", "hashicorp/aws", "~> 6.0"}});

@@ -148,7 +148,8 @@ class Lifecycle : public FluentBody<Lifecycle>, public WithPreconditions<Lifecyc
   ///
   ///     .ignore_changes({"ami", R"(tags["Name"])"})  // ignore_changes = [ami, tags["Name"]]
   ///
-  /// Write the key of a map in brackets. Terraform accepts `tags.Name`, but skips that entry.
+  /// Write the key of a map in brackets. Terraform would skip `tags.Name`, so writing the document
+  /// throws for that entry.
   ///
   /// @throws Error if an element is not a traversal.
   Lifecycle& ignore_changes(std::initializer_list<ValueView> attributes,

@@ -18,7 +18,7 @@ shown=$(cat ./*.hcl)
 [[ $(<log) == *"$shown"* ]] || { echo 'docs/first-project.md shows another configuration'; exit 1; }
 grep -A5 'error: .*undeclared-local' log | grep 'configuration.cpp:[0-9]*: built here'
 grep -q 'Did you mean "prefix"?' log
-grep -A5 'warning: .*reference-in-text' log | grep 'configuration.cpp:[0-9]*: built here'
+grep -A5 'configuration.cpp:[0-9]*: error: .*reference-in-text' log | grep tmpl
 [[ $(grep -c '^100% tests passed' log) == 2 ]] || { echo 'the guide does not end with passing tests'; exit 1; }
 infra/build/tests
 projects=(./*/configuration.cpp)

@@ -4,6 +4,7 @@
 #include <tfpp/api/expr/references.hpp>
 #include <tfpp/grammar.hpp>
 #include <tfpp/impl/document/tape/tape.hpp>
+#include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/impl/language/syntax/address/provider_name.hpp>
 
 #include <cstdint>
@@ -24,18 +25,6 @@ enum class TextRole : std::uint8_t {
   /// The name of a provider configuration: `aws.west`.
   provider,
 };
-
-/// Returns whether the latest Terraform evaluates a string with this reading as a template.
-constexpr bool is_live(grammar::Reading reading) noexcept {
-  return grammar::reading_for(reading, {}) == grammar::Reading::expression;
-}
-
-/// Returns whether a string with this reading is native syntax, written without `${ }`.
-constexpr bool is_native(grammar::Reading reading) noexcept {
-  using grammar::Reading;
-  return reading == Reading::traversal || reading == Reading::traversal_list ||
-         reading == Reading::native_expression || reading == Reading::native_expression_list;
-}
 
 /// Returns the role of a string or expression within an argument with this reading.
 TextRole role_of(ValueRef value, grammar::Reading reading, bool is_key) noexcept;

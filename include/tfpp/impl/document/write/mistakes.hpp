@@ -33,9 +33,10 @@ using MistakeSink = FunctionRef<void(const Document&, const Mistake&)>;
 /// Calls `found` for each mistake in `module` that no comment silences.
 void find_mistakes(ModuleDocuments module, MistakeSink found);
 
+using MistakeFinder = void (*)(ModuleDocuments, MistakeSink);
 /// Finds the mistakes that concern a `Scope`. The first scope sets it, so that programs without one
 /// do not compile that search. Use `TFPP_ATOMIC_LOAD` and `TFPP_ATOMIC_STORE`.
-TFPP_VISIBLE inline constinit void (*scope_mistake_finder)(ModuleDocuments, MistakeSink) = nullptr;
+TFPP_VISIBLE inline constinit MistakeFinder scope_mistake_finder = nullptr;
 
 /// Returns the C++ line of the innermost argument or block around `node` that the program built.
 /// It is empty if there is none.
@@ -50,6 +51,9 @@ void check_writable(const Document& document);
 void reject_emptied(const Document& document, const SchemasOption& schemas);
 /// Like `check_writable` for a top-level block, without knowing what its module declares.
 void check_writable(BlockRef block);
+/// Throws `Error` for a mistake in a string or expression of `document`. Call it before evaluating
+/// them, because the results no longer show which text came from C++.
+void reject_suspects(const Document& document);
 /// Throws `Error` if a string in `values` has a reference. `call` receives them.
 void reject_references_in_text(std::string_view call, ValueRef values);
 

@@ -58,7 +58,7 @@ class SuspectSearch {
     if (!value.is_text() && !value.is_expression()) return;
     if (value.is_suspected_of(Suspect::iterator)) check_iterators(value);
     if (!value.is_suspected_of(Suspect::text)) return;
-    if (argument.name() == "ignore_changes" && is_native(argument.reading()))
+    if (argument.reading() == grammar::Reading::all_or_relative_traversals)
       return check_ignored(value);
     if (!takes_data(argument.reading())) return;
     if (const std::string address = address_in_text_of(value, is_declared_); !address.empty())
@@ -148,20 +148,23 @@ inline void find_emptied_in(BlockRef block, FunctionRef<void(const Mistake&)> fo
     });
 }
 
+inline void find_suspects(ModuleDocuments module, const Document& file,
+                          FunctionRef<void(const Mistake&)> found) {
+  const auto is_declared = [&](const LeadingNames& start) { return declares(module, start); };
+  for (const BlockTree::Entry& entry : tree_of(file).entries()) {
+    const BlockRef block = block_of(file, entry);
+    if (block.items().may_hold_marks_or_suspects())
+      SuspectSearch(block, is_declared, found).search(block.items(), block.is_built());
+  }
+}
+
 /// @param has_suspects false if the caller knows that there are none
 inline void find_mistakes(ModuleDocuments module, MistakeSink found, bool has_suspects) {
   const auto unless_silenced = [&](const Document& file, const Mistake& mistake) {
     if (!is_silenced(mistake)) found(file, mistake);
   };
-  const auto is_declared = [&](const LeadingNames& start) { return declares(module, start); };
-  for (const Document* const file : has_suspects ? module : ModuleDocuments()) {
-    const auto in_file = [&](const Mistake& mistake) { unless_silenced(*file, mistake); };
-    for (const BlockTree::Entry& entry : tree_of(*file).entries()) {
-      const BlockRef block = block_of(*file, entry);
-      if (block.items().may_hold_marks_or_suspects())
-        SuspectSearch(block, is_declared, in_file).search(block.items(), block.is_built());
-    }
-  }
+  for (const Document* const file : has_suspects ? module : ModuleDocuments())
+    find_suspects(module, *file, [&](const Mistake& mistake) { unless_silenced(*file, mistake); });
   for (const Document* const file : TFPP_ATOMIC_LOAD(emptied_finder) ? module : ModuleDocuments()) {
     const auto in_file = [&](const Mistake& mistake) { unless_silenced(*file, mistake); };
     for (const BlockTree::Entry& entry : tree_of(*file).entries())
@@ -237,6 +240,12 @@ TFPP_INLINE void check_writable(BlockRef block) {
   if (!block.items().may_hold_marks_or_suspects()) return;
   const auto is_declared = &declares_nothing;
   SuspectSearch(block, is_declared, reject).search(block.items(), block.is_built());
+}
+
+TFPP_INLINE void reject_suspects(const Document& document) {
+  const Document* const module[] = {&document};
+  const auto reject = &fail_unless_silenced;
+  find_suspects(module, document, reject);
 }
 
 TFPP_INLINE void reject_references_in_text(std::string_view call, ValueRef values) {

@@ -8,6 +8,18 @@
 /// What a `Reading` implies for the parts of a value, and for its spelling in native syntax.
 namespace tfpp::detail {
 
+/// Returns whether the latest Terraform evaluates a string with this reading as a template.
+constexpr bool is_live(grammar::Reading reading) noexcept {
+  return grammar::reading_for(reading, {}) == grammar::Reading::expression;
+}
+
+/// Returns whether a string with this reading is native syntax, written without `${ }`.
+constexpr bool is_native(grammar::Reading reading) noexcept {
+  using grammar::Reading;
+  return reading == Reading::traversal || reading == Reading::traversal_list ||
+         reading == Reading::native_expression || reading == Reading::native_expression_list;
+}
+
 /// The name of a JSON property that is a comment.
 inline constexpr std::string_view comment_property = "//";
 

@@ -30,6 +30,7 @@ inline ValueReader members_for(std::string_view function, const Value& values) {
 TFPP_INLINE Document render_template(const Document& model, const ValueView& values) {
   const Value stored(values);
   detail::reject_references_in_text("render_template", detail::node_of(stored));
+  detail::reject_suspects(model);
   detail::TemplateInputs inputs(model, detail::members_for("render_template", stored));
   const detail::HiddenLibraries hidden;
   return detail::TemplateRenderer(model, inputs).render();
@@ -39,6 +40,7 @@ TFPP_INLINE void fill_variables(Document& document, const ValueView& values) {
   using Fate = detail::DocumentEditor::Fate;
   const Value stored(values);
   detail::reject_references_in_text("fill_variables", detail::node_of(stored));
+  detail::reject_suspects(document);
   detail::FilledVariables variables(document);
   for (const ObjectMember& member : detail::members_for("fill_variables", stored).members())
     variables.add(member);
