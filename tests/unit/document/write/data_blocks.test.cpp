@@ -170,7 +170,11 @@ BOOST_AUTO_TEST_CASE(new_data_replaces_loaded_blocks) {
   for (const char* rules : {R"([{"to_port": 3}])", "[]"})
     check_same_texts(reloaded(first).set_arguments(request(rules)),
                      group().set_arguments(request(rules)));
-  BOOST_CHECK_THROW(group().block("ingress", {}).set_arguments(request("[]")), Error);
+  check_same_texts(group().block("ingress", {}).set_arguments(request("[]")),
+                   group().set_arguments(request("[]")));
+  BOOST_CHECK_THROW(
+      Resource("aws_instance", "a").block("disk", {}).set_arguments(parse(R"({"disk": []})")),
+      Error);
 }
 
 BOOST_AUTO_TEST_CASE(one_path_reaches_a_single_block) {
