@@ -370,7 +370,8 @@ BOOST_AUTO_TEST_CASE(references_are_found_in_every_kind_of_expression) {
               .set("x", Object{{var("k"), var("v")}, {"t", tmpl("a{}", var("t"))}})
               .depends_on(var("d2")));
   for (const BlockReference& reference : doc.references()) seen.push_back(reference.to);
-  BOOST_TEST(seen == (Texts{"var.r", "var.d", "var.q", "var.k", "var.v", "var.t", "var.d2"}),
+  BOOST_TEST(seen == (Texts{"var.r", "provider.a.west", "var.d", "var.q", "var.k", "var.v", "var.t",
+                            "var.d2"}),
              boost::test_tools::per_element());
 }
 
