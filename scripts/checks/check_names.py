@@ -36,7 +36,9 @@ class Sources:
         files = [path for folder in FOLDERS for path in (root / folder).rglob("*") if path.is_file()]
         files += [*root.glob("CMakeLists.txt"), *root.glob("dev")]
         self.paths = ["/" + path.relative_to(root).as_posix() for path in files]
-        self.folders = {"tfpp", *FOLDERS, *(path.name for path in root.glob("include/tfpp/**"))}
+        # The folders in built_in/ have the names of those that users generate, such as data/.
+        own = (path.name for path in root.glob("include/tfpp/**") if path.parent.name != "built_in")
+        self.folders = {"tfpp", *FOLDERS, *own}
         self.words = [set(WORD.findall(COMMENT.sub("", path.read_text(encoding="utf-8", errors="replace"))))
                       for path in files if path.suffix not in (".md", ".json", ".tf")]
 

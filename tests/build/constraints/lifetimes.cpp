@@ -62,5 +62,5 @@ void copies_are_safe(const Document& doc) {
 void handles_and_shared_data_are_safe(const Schemas& schemas, const EvaluatedValue& value) {
   const std::string_view name = schemas.resource("a")["b"].name();
   const SchemaItem item = Schemas(schemas).resource("a");
-  const std::string& text = value.deeply_unmarked().as_string();
+  const std::string& text = value.as_string();
 }
