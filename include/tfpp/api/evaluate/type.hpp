@@ -134,6 +134,7 @@ struct EvaluatedType::Inner {
   std::size_t weight = 1;
   std::size_t depth = 1;
 
+  /// @private
   void count(const EvaluatedType& part) noexcept;
 };
 

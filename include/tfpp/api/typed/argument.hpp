@@ -240,7 +240,7 @@ class Argument : public detail::PendingArgument {
       take(parts);
     }
   }
-  /// Takes the elements in inner braces if one of them could be a whole `T`, as `var("a")` could.
+  /// Takes `first`, `second` and `more` in inner braces, if one of them could be a whole `T`.
   template <class A, class B, class... More>
   requires(is_inner && !std::same_as<B, Location>)
       Argument(const A& first, const B& second, const More&... more)

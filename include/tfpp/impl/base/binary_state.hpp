@@ -25,6 +25,7 @@ TFPP_VISIBLE inline constinit thread_local std::size_t open_loops = 0;
 /// The iterator of the `dynamic` block whose content this thread is building.
 TFPP_VISIBLE inline constinit thread_local const detail::OpenIterator* innermost_iterator = nullptr;
 
+/// @private
 /// Each row of the grammar points to this, so that every object file with the grammar
 /// defines this state too, and `--exclude-libs` hides both or neither.
 inline detail::BinaryState binary_state() noexcept { return {&open_loops, &innermost_iterator}; }
