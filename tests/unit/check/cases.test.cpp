@@ -101,7 +101,7 @@ class CaseFolder {
   }
   [[nodiscard]] Findings check(Target program) const {
     // The provider with which the cases were recorded.
-    static const Schemas stub = load_schemas(TFPP_TESTS "/unit/files/schema/stub.json").value();
+    static const Schemas stub = *load_schemas(TFPP_TESTS "/unit/files/schema/stub.json");
     const CheckOptions options{.target = program, .schemas = &stub};
     const LoadedDirectory loaded =
         load_directory(directory_.path().string(), {.target = options.target});
