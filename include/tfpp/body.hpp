@@ -109,16 +109,14 @@ class OwnedLabels {
 
 }  // namespace detail
 
-/// The setters shared by all bodies and blocks. They return `Derived&` so that calls can be
-/// chained.
+/// The setters shared by all bodies and blocks. Each returns its object, so that calls can be
+/// chained. On a variable it returns a reference, and on a temporary it returns by value.
 ///
-/// Setters return a reference even when called on a temporary, so store the result by value:
+///     const Resource web = Resource("aws_instance", "web").set("ami", "ami-1");
 ///
-///     const Resource web = Resource("aws_instance", "web").set("ami", "ami-1");  // OK
-///     const auto& bad = Resource("aws_instance", "web").set("ami", "ami-1");     // Dangles
-///
-/// Clang diagnoses the second line with -Wdangling, and using `bad` usually throws. Errors thrown
-/// by a setter name the block, the argument, and the C++ line that created the block.
+/// A document or a block stores a copy of what you add to it, so a setter throws `Error` once its
+/// object has been added. A copy of that object can be changed. Errors thrown by a setter name the
+/// block, the argument, and the C++ line that created the block.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/syntax/json
 template <class Derived>
@@ -140,7 +138,7 @@ class FluentBody : public detail::BodyStore {
   ///   duplicate keys, NaN or infinity. The body is then unchanged.
   /// @param where the C++ line that `check` reports for this argument
   Derived& set(const Name& name, const ValueView& value,
-               std::source_location where = std::source_location::current()) TFPP_LIFETIMEBOUND {
+               std::source_location where = std::source_location::current()) & TFPP_LIFETIMEBOUND {
     BodyStore::set(name, value, where);
     return self();
   }
@@ -154,9 +152,9 @@ class FluentBody : public detail::BodyStore {
   /// @throws Error if `members` is not an object, if `set` would throw, or if a name is a
   ///   meta-argument of this block, such as `count` or a module's `source`. A standalone `Body`
   ///   rejects the meta-arguments of all blocks. The body is then unchanged.
-  Derived& set_arguments(const ValueView& members,
-                         std::source_location where = std::source_location::current())
-      TFPP_LIFETIMEBOUND {
+  Derived& set_arguments(
+      const ValueView& members,
+      std::source_location where = std::source_location::current()) & TFPP_LIFETIMEBOUND {
     set_ordinary(members, where);
     return self();
   }
@@ -168,16 +166,16 @@ class FluentBody : public detail::BodyStore {
   ///     .block("timeouts", {{"create", "5m"}})  // "timeouts": {"create": "5m"}
   ///
   /// @throws Error if the block is not allowed here, or if an argument is repeated or invalid.
-  Derived& block(const Name& type, std::initializer_list<MemberView> arguments,
-                 const std::source_location& where = std::source_location::current())
-      TFPP_LIFETIMEBOUND;
+  Derived& block(
+      const Name& type, std::initializer_list<MemberView> arguments,
+      const std::source_location& where = std::source_location::current()) & TFPP_LIFETIMEBOUND;
 
   /// Adds a nested block with a copy of `body`, which may contain further blocks.
   ///
   ///     .block("rule", Body().block("filter", {{"days", 7}}))  // "rule": {"filter": {"days": 7}}
-  Derived& block(const Name& type, const Body& body,
-                 const std::source_location& where = std::source_location::current())
-      TFPP_LIFETIMEBOUND {
+  Derived& block(
+      const Name& type, const Body& body,
+      const std::source_location& where = std::source_location::current()) & TFPP_LIFETIMEBOUND {
     return block(type, {}, body, where);
   }
 
@@ -191,9 +189,9 @@ class FluentBody : public detail::BodyStore {
   ///
   ///     .block("disk", [](Body& body) { body.set("size", 8); })  // "disk": {"size": 8}
   template <detail::BodyFunction F>
-  Derived& block(const Name& type, const F& fill,
-                 const std::source_location& where = std::source_location::current())
-      TFPP_LIFETIMEBOUND;
+  Derived& block(
+      const Name& type, const F& fill,
+      const std::source_location& where = std::source_location::current()) & TFPP_LIFETIMEBOUND;
 
   /// Adds a nested block from `bodies`: an `Object` or a map, whose members become arguments. Given
   /// a range of bodies, objects or maps, adds one block per element.
@@ -203,9 +201,9 @@ class FluentBody : public detail::BodyStore {
   ///
   /// @throws Error if a value is not an object or a key is not an identifier.
   template <detail::BlockValues X>
-  Derived& block(const Name& type, const X& bodies,
-                 const std::source_location& where = std::source_location::current())
-      TFPP_LIFETIMEBOUND {
+  Derived& block(
+      const Name& type, const X& bodies,
+      const std::source_location& where = std::source_location::current()) & TFPP_LIFETIMEBOUND {
     return block(type, {}, bodies, where);
   }
 
@@ -221,41 +219,41 @@ class FluentBody : public detail::BodyStore {
   ///   objects, or if `block` has added nested blocks with this name.
   /// @see https://developer.hashicorp.com/terraform/language/attr-as-blocks
   Derived& block_in_list(const Name& name,
-                         std::initializer_list<MemberView> members) TFPP_LIFETIMEBOUND;
-  Derived& block_in_list(const Name& name, const Body& body) TFPP_LIFETIMEBOUND;
+                         std::initializer_list<MemberView> members) & TFPP_LIFETIMEBOUND;
+  Derived& block_in_list(const Name& name, const Body& body) & TFPP_LIFETIMEBOUND;
   template <detail::BodyFunction F>
-  Derived& block_in_list(const Name& name, const F& fill) TFPP_LIFETIMEBOUND;
+  Derived& block_in_list(const Name& name, const F& fill) & TFPP_LIFETIMEBOUND;
   /// Appends an element for each of the `bodies`, which are given as for `block`.
   template <detail::BodySource X>
   requires(!detail::BodyFunction<X>) Derived& block_in_list(const Name& name,
-                                                            const X& bodies) TFPP_LIFETIMEBOUND;
+                                                            const X& bodies) & TFPP_LIFETIMEBOUND;
 
   /// Adds a nested block with `labels`. The body can take any of the forms above.
   ///
   ///     .block("setting", {"name"}, {{"value", 1}})  // "setting": {"name": {"value": 1}}
   ///
   /// @throws Error if the block is not allowed here or has the wrong number of labels.
-  Derived& block(const Name& type, std::initializer_list<std::string_view> labels,
-                 std::initializer_list<MemberView> arguments,
-                 const std::source_location& where = std::source_location::current())
-      TFPP_LIFETIMEBOUND;
-  Derived& block(const Name& type, std::initializer_list<std::string_view> labels, const Body& body,
-                 const std::source_location& where = std::source_location::current())
-      TFPP_LIFETIMEBOUND;
+  Derived& block(
+      const Name& type, std::initializer_list<std::string_view> labels,
+      std::initializer_list<MemberView> arguments,
+      const std::source_location& where = std::source_location::current()) & TFPP_LIFETIMEBOUND;
+  Derived& block(
+      const Name& type, std::initializer_list<std::string_view> labels, const Body& body,
+      const std::source_location& where = std::source_location::current()) & TFPP_LIFETIMEBOUND;
   template <detail::BodyFunction F>
-  Derived& block(const Name& type, std::initializer_list<std::string_view> labels, const F& fill,
-                 const std::source_location& where = std::source_location::current())
-      TFPP_LIFETIMEBOUND;
+  Derived& block(
+      const Name& type, std::initializer_list<std::string_view> labels, const F& fill,
+      const std::source_location& where = std::source_location::current()) & TFPP_LIFETIMEBOUND;
   template <detail::BlockValues X>
-  Derived& block(const Name& type, std::initializer_list<std::string_view> labels, const X& bodies,
-                 const std::source_location& where = std::source_location::current())
-      TFPP_LIFETIMEBOUND;
+  Derived& block(
+      const Name& type, std::initializer_list<std::string_view> labels, const X& bodies,
+      const std::source_location& where = std::source_location::current()) & TFPP_LIFETIMEBOUND;
 
   /// Like the overloads above, but takes the `labels` from a range of strings.
   template <detail::LabelRange R, class X = std::initializer_list<MemberView>>
   requires(!std::same_as<X, std::source_location>) Derived& block(
       const Name& type, const R& labels, const X& bodies,
-      const std::source_location& where = std::source_location::current()) TFPP_LIFETIMEBOUND;
+      const std::source_location& where = std::source_location::current()) & TFPP_LIFETIMEBOUND;
 
   /// Adds a copy of a separately built block, such as a `Lifecycle` or a `Provisioner`.
   ///
@@ -264,7 +262,7 @@ class FluentBody : public detail::BodyStore {
   /// @throws Error if the block is not allowed here.
   template <class B>
   requires(std::derived_from<B, BodyStore> &&
-           !std::same_as<B, Body>) Derived& block(const B& block) TFPP_LIFETIMEBOUND {
+           !std::same_as<B, Body>) Derived& block(const B& block) & TFPP_LIFETIMEBOUND {
     add_block(block);
     return self();
   }
@@ -275,7 +273,7 @@ class FluentBody : public detail::BodyStore {
   ///     // "dynamic": {"disk": {"for_each": "${var.disks}", "content": {"size": 8}}}
   ///
   /// @throws Error if this block does not allow `dynamic` blocks.
-  Derived& dynamic(const Dynamic& blocks) TFPP_LIFETIMEBOUND;
+  Derived& dynamic(const Dynamic& blocks) & TFPP_LIFETIMEBOUND;
 
   /// Removes the argument `name`, or the nested blocks of that type, which JSON spells alike. Does
   /// nothing if there is neither. The name may be any key of a loaded file, such as "@scope".
@@ -284,7 +282,7 @@ class FluentBody : public detail::BodyStore {
   ///
   /// @throws Error if `name` is a path to an existing item, such as `tags.Name`; use `set_in` for
   /// that.
-  Derived& erase(const detail::SoughtName& name) TFPP_LIFETIMEBOUND {
+  Derived& erase(const detail::SoughtName& name) & TFPP_LIFETIMEBOUND {
     BodyStore::erase_items(name.view());
     return self();
   }
@@ -294,33 +292,33 @@ class FluentBody : public detail::BodyStore {
   ///
   ///     .set_in("tags.Name", "web")  // "tags": {"Name": "web"}
   template <detail::Included = detail::EditHeader>
-  Derived& set_in(std::string_view path, const ValueView& value) TFPP_LIFETIMEBOUND;
+  Derived& set_in(std::string_view path, const ValueView& value) & TFPP_LIFETIMEBOUND;
 
   /// Merges members into an object argument, at any depth. Requires <tfpp/edit.hpp>, which has the
   /// details.
   ///
   ///     .set("tags", {{"a", 1}}).merge("tags", {{"b", 2}})  // "tags": {"a": 1, "b": 2}
   template <detail::Included = detail::EditHeader>
-  Derived& merge(const Name& name, const ValueView& members) TFPP_LIFETIMEBOUND;
+  Derived& merge(const Name& name, const ValueView& members) & TFPP_LIFETIMEBOUND;
 
   /// Removes all nested blocks of `type`. Requires <tfpp/edit.hpp>.
   ///
   ///     web.erase_blocks("disk");
   template <detail::Included = detail::EditHeader>
-  Derived& erase_blocks(std::string_view type) TFPP_LIFETIMEBOUND;
+  Derived& erase_blocks(std::string_view type) & TFPP_LIFETIMEBOUND;
 
   /// Calls `edit` on the body of each nested block of `type`. Requires <tfpp/edit.hpp>.
   ///
   ///     web.edit_blocks("disk", [](Body& disk) { disk.set("encrypted", true); });
   template <detail::BodyFunction F, detail::Included = detail::EditHeader>
-  Derived& edit_blocks(std::string_view type, const F& edit) TFPP_LIFETIMEBOUND;
+  Derived& edit_blocks(std::string_view type, const F& edit) & TFPP_LIFETIMEBOUND;
 
   /// Adds a comment, which is written first in the body. Multiple lines become an array of strings.
   ///
   ///     .comment("Runs the backups.")  // "//": "Runs the backups."
   ///
   /// @throws Error if `text` is not valid UTF-8.
-  Derived& comment(std::string_view text) TFPP_LIFETIMEBOUND {
+  Derived& comment(std::string_view text) & TFPP_LIFETIMEBOUND {
     BodyStore::comment(text);
     return self();
   }
@@ -329,14 +327,14 @@ class FluentBody : public detail::BodyStore {
   ///
   ///     web.erase_comments("Generated");
   template <detail::Included = detail::EditHeader>
-  Derived& erase_comments(std::string_view start = {}) TFPP_LIFETIMEBOUND;
+  Derived& erase_comments(std::string_view start = {}) & TFPP_LIFETIMEBOUND;
 
   /// Adds a comment that holds data instead of text, as some generators write for other tools.
   ///
   ///     .comment_value({{"stack", "web"}})  // "//": {"stack": "web"}
   ///
   /// @throws Error for any value that `Literal` rejects.
-  Derived& comment_value(const LiteralView& value) TFPP_LIFETIMEBOUND {
+  Derived& comment_value(const LiteralView& value) & TFPP_LIFETIMEBOUND {
     BodyStore::comment_value(value);
     return self();
   }
@@ -347,7 +345,7 @@ class FluentBody : public detail::BodyStore {
   ///     .sensitive(true).comment_above("It is a key.", "sensitive")  // "//": "sensitive: It is a key."
   ///
   /// @throws Error if there is no such item, or if `text` is not valid UTF-8.
-  Derived& comment_above(std::string_view text, std::string_view item) TFPP_LIFETIMEBOUND {
+  Derived& comment_above(std::string_view text, std::string_view item) & TFPP_LIFETIMEBOUND {
     comment_on(item, detail::CommentPlace::above, text);
     return self();
   }
@@ -358,7 +356,7 @@ class FluentBody : public detail::BodyStore {
   ///     .sensitive(true).comment_after("sensitive", "a key")  // sensitive = true # a key
   ///
   /// @throws Error if there is no such item, or if `text` is not valid UTF-8.
-  Derived& comment_after(std::string_view item, std::string_view text) TFPP_LIFETIMEBOUND {
+  Derived& comment_after(std::string_view item, std::string_view text) & TFPP_LIFETIMEBOUND {
     comment_on(item, detail::CommentPlace::after, text);
     return self();
   }
@@ -368,10 +366,199 @@ class FluentBody : public detail::BodyStore {
   ///     .comment_here("checkov:skip=CKV_AWS_18:This is the log bucket.").set("bucket", "logs")
   ///
   /// @throws Error if `text` is not valid UTF-8.
-  Derived& comment_here(std::string_view text) TFPP_LIFETIMEBOUND {
+  Derived& comment_here(std::string_view text) & TFPP_LIFETIMEBOUND {
     comment_at_end(text);
     return self();
   }
+
+  /// @cond
+  // Generated by scripts/generate/twins.py from the setters above. Do not edit.
+  // clang-format off
+  TFPP_BY_VALUE Derived set(const Name& name, const ValueView& value, TFPP_WHERE) &&
+    { return static_cast<Derived&&>(this->set(name, value, where)); }
+  TFPP_USAGE("expected set(Name name, ValueView value), on an object that is not const")
+  Derived& set(...) const TFPP_REFUSED;
+  TFPP_BY_VALUE Derived set_arguments(const ValueView& members, TFPP_WHERE) &&
+    { return static_cast<Derived&&>(this->set_arguments(members, where)); }
+  TFPP_USAGE("expected set_arguments(ValueView members), on an object that is not const")
+  Derived& set_arguments(...) const TFPP_REFUSED;
+  TFPP_BY_VALUE Derived block(const Name& type, std::initializer_list<MemberView> arguments,
+      TFPP_WHERE) &&
+    { return static_cast<Derived&&>(this->block(type, arguments, where)); }
+  TFPP_BY_VALUE Derived block(const Name& type, const Body& body, TFPP_WHERE) &&
+    { return static_cast<Derived&&>(this->block(type, body, where)); }
+  template <detail::MarkableAs<Body> Given>
+  Derived& block(const Name& type, Given& body, TFPP_WHERE) &
+    { return detail::with_marked(this->block(type, static_cast<const Given&>(body), where), body,
+      type.view(), where); }
+  template <detail::MarkableAs<Body> Given>
+  TFPP_BY_VALUE Derived block(const Name& type, Given& body, TFPP_WHERE) &&
+    { return static_cast<Derived&&>(this->block(type, body, where)); }
+  template <detail::BodyFunction F>
+  TFPP_BY_VALUE Derived block(const Name& type, const F& fill, TFPP_WHERE) &&
+    { return static_cast<Derived&&>(this->block(type, fill, where)); }
+  template <detail::BlockValues X>
+  TFPP_BY_VALUE Derived block(const Name& type, const X& bodies, TFPP_WHERE) &&
+    { return static_cast<Derived&&>(this->block(type, bodies, where)); }
+  template <detail::Markable X> requires(detail::BlockValues<X>)
+  Derived& block(const Name& type, X& bodies, TFPP_WHERE) &
+    { return detail::with_marked(this->block(type, static_cast<const X&>(bodies), where), bodies,
+      type.view(), where); }
+  template <detail::Markable X> requires(detail::BlockValues<X>)
+  TFPP_BY_VALUE Derived block(const Name& type, X& bodies, TFPP_WHERE) &&
+    { return static_cast<Derived&&>(this->block(type, bodies, where)); }
+  TFPP_BY_VALUE Derived block(const Name& type, std::initializer_list<std::string_view> labels,
+      std::initializer_list<MemberView> arguments, TFPP_WHERE) &&
+    { return static_cast<Derived&&>(this->block(type, labels, arguments, where)); }
+  TFPP_BY_VALUE Derived block(const Name& type, std::initializer_list<std::string_view> labels,
+      const Body& body, TFPP_WHERE) &&
+    { return static_cast<Derived&&>(this->block(type, labels, body, where)); }
+  template <detail::MarkableAs<Body> Given>
+  Derived& block(const Name& type, std::initializer_list<std::string_view> labels, Given& body,
+      TFPP_WHERE) &
+    { return detail::with_marked(this->block(type, labels, static_cast<const Given&>(body), where),
+      body, type.view(), where); }
+  template <detail::MarkableAs<Body> Given>
+  TFPP_BY_VALUE Derived block(const Name& type, std::initializer_list<std::string_view> labels,
+      Given& body, TFPP_WHERE) &&
+    { return static_cast<Derived&&>(this->block(type, labels, body, where)); }
+  template <detail::BodyFunction F>
+  TFPP_BY_VALUE Derived block(const Name& type, std::initializer_list<std::string_view> labels,
+      const F& fill, TFPP_WHERE) &&
+    { return static_cast<Derived&&>(this->block(type, labels, fill, where)); }
+  template <detail::BlockValues X>
+  TFPP_BY_VALUE Derived block(const Name& type, std::initializer_list<std::string_view> labels,
+      const X& bodies, TFPP_WHERE) &&
+    { return static_cast<Derived&&>(this->block(type, labels, bodies, where)); }
+  template <detail::Markable X> requires(detail::BlockValues<X>)
+  Derived& block(const Name& type, std::initializer_list<std::string_view> labels, X& bodies,
+      TFPP_WHERE) &
+    { return detail::with_marked(this->block(type, labels, static_cast<const X&>(bodies), where),
+      bodies, type.view(), where); }
+  template <detail::Markable X> requires(detail::BlockValues<X>)
+  TFPP_BY_VALUE Derived block(const Name& type, std::initializer_list<std::string_view> labels, X&
+      bodies, TFPP_WHERE) &&
+    { return static_cast<Derived&&>(this->block(type, labels, bodies, where)); }
+  template <detail::LabelRange R, class X = std::initializer_list<MemberView>>
+      requires(!std::same_as<X, std::source_location>)
+  TFPP_BY_VALUE Derived block(const Name& type, const R& labels, const X& bodies, TFPP_WHERE) &&
+    { return static_cast<Derived&&>(this->block(type, labels, bodies, where)); }
+  template <detail::LabelRange R, detail::Markable X> requires((!std::same_as<X,
+      std::source_location>))
+  Derived& block(const Name& type, const R& labels, X& bodies, TFPP_WHERE) &
+    { return detail::with_marked(this->block(type, labels, static_cast<const X&>(bodies), where),
+      bodies, type.view(), where); }
+  template <detail::LabelRange R, detail::Markable X> requires((!std::same_as<X,
+      std::source_location>))
+  TFPP_BY_VALUE Derived block(const Name& type, const R& labels, X& bodies, TFPP_WHERE) &&
+    { return static_cast<Derived&&>(this->block(type, labels, bodies, where)); }
+  template <class B> requires(std::derived_from<B, BodyStore> && !std::same_as<B, Body>)
+  TFPP_BY_VALUE Derived block(const B& block) &&
+    { return static_cast<Derived&&>(this->block(block)); }
+  template <detail::Markable B> requires((std::derived_from<B, BodyStore> && !std::same_as<B,
+      Body>))
+  Derived& block(B& block) &
+    { return detail::with_marked(this->block(static_cast<const B&>(block)), block, "block"); }
+  template <detail::Markable B> requires((std::derived_from<B, BodyStore> && !std::same_as<B,
+      Body>))
+  TFPP_BY_VALUE Derived block(B& block) && { return static_cast<Derived&&>(this->block(block)); }
+  TFPP_USAGE("expected block(type, body), block(type, labels, body) or block(block), where a "
+             "body is {{name, value}}, a Body, a map or a function, on an object that is not "
+             "const")
+  Derived& block(...) const TFPP_REFUSED;
+  TFPP_BY_VALUE Derived block_in_list(const Name& name, std::initializer_list<MemberView> members)
+      &&
+    { return static_cast<Derived&&>(this->block_in_list(name, members)); }
+  TFPP_BY_VALUE Derived block_in_list(const Name& name, const Body& body) &&
+    { return static_cast<Derived&&>(this->block_in_list(name, body)); }
+  template <detail::MarkableAs<Body> Given>
+  Derived& block_in_list(const Name& name, Given& body) &
+    { return detail::with_marked(this->block_in_list(name, static_cast<const Given&>(body)), body,
+      name.view()); }
+  template <detail::MarkableAs<Body> Given>
+  TFPP_BY_VALUE Derived block_in_list(const Name& name, Given& body) &&
+    { return static_cast<Derived&&>(this->block_in_list(name, body)); }
+  template <detail::BodyFunction F>
+  TFPP_BY_VALUE Derived block_in_list(const Name& name, const F& fill) &&
+    { return static_cast<Derived&&>(this->block_in_list(name, fill)); }
+  template <detail::BodySource X> requires(!detail::BodyFunction<X>)
+  TFPP_BY_VALUE Derived block_in_list(const Name& name, const X& bodies) &&
+    { return static_cast<Derived&&>(this->block_in_list(name, bodies)); }
+  template <detail::Markable X> requires(detail::BodySource<X> && (!detail::BodyFunction<X>))
+  Derived& block_in_list(const Name& name, X& bodies) &
+    { return detail::with_marked(this->block_in_list(name, static_cast<const X&>(bodies)), bodies,
+      name.view()); }
+  template <detail::Markable X> requires(detail::BodySource<X> && (!detail::BodyFunction<X>))
+  TFPP_BY_VALUE Derived block_in_list(const Name& name, X& bodies) &&
+    { return static_cast<Derived&&>(this->block_in_list(name, bodies)); }
+  TFPP_USAGE("expected block_in_list(Name name, {members}) or block_in_list(Name name, Body "
+             "body) or block_in_list(Name name, fill) or block_in_list(Name name, bodies), on an"
+             " object that is not const")
+  Derived& block_in_list(...) const TFPP_REFUSED;
+  TFPP_BY_VALUE Derived dynamic(const Dynamic& blocks) &&
+    { return static_cast<Derived&&>(this->dynamic(blocks)); }
+  template <detail::MarkableAs<Dynamic> Given>
+  Derived& dynamic(Given& blocks) &
+    { return detail::with_marked(this->dynamic(static_cast<const Given&>(blocks)), blocks,
+      "dynamic"); }
+  template <detail::MarkableAs<Dynamic> Given>
+  TFPP_BY_VALUE Derived dynamic(Given& blocks) &&
+    { return static_cast<Derived&&>(this->dynamic(blocks)); }
+  TFPP_USAGE("expected dynamic(Dynamic blocks), on an object that is not const")
+  Derived& dynamic(...) const TFPP_REFUSED;
+  TFPP_BY_VALUE Derived erase(const detail::SoughtName& name) &&
+    { return static_cast<Derived&&>(this->erase(name)); }
+  TFPP_USAGE("expected erase(SoughtName name), on an object that is not const")
+  Derived& erase(...) const TFPP_REFUSED;
+  template <detail::Included Header = detail::EditHeader>
+  TFPP_BY_VALUE Derived set_in(std::string_view path, const ValueView& value) &&
+    { return static_cast<Derived&&>(this->template set_in<Header>(path, value)); }
+  TFPP_USAGE("expected set_in(string_view path, ValueView value), on an object that is not const")
+  Derived& set_in(...) const TFPP_REFUSED;
+  template <detail::Included Header = detail::EditHeader>
+  TFPP_BY_VALUE Derived merge(const Name& name, const ValueView& members) &&
+    { return static_cast<Derived&&>(this->template merge<Header>(name, members)); }
+  TFPP_USAGE("expected merge(Name name, ValueView members), on an object that is not const")
+  Derived& merge(...) const TFPP_REFUSED;
+  template <detail::Included Header = detail::EditHeader>
+  TFPP_BY_VALUE Derived erase_blocks(std::string_view type) &&
+    { return static_cast<Derived&&>(this->template erase_blocks<Header>(type)); }
+  TFPP_USAGE("expected erase_blocks(string_view type), on an object that is not const")
+  Derived& erase_blocks(...) const TFPP_REFUSED;
+  template <detail::BodyFunction F, detail::Included Header = detail::EditHeader>
+  TFPP_BY_VALUE Derived edit_blocks(std::string_view type, const F& edit) &&
+    { return static_cast<Derived&&>(this->template edit_blocks<F, Header>(type, edit)); }
+  TFPP_USAGE("expected edit_blocks(string_view type, edit), on an object that is not const")
+  Derived& edit_blocks(...) const TFPP_REFUSED;
+  TFPP_BY_VALUE Derived comment(std::string_view text) &&
+    { return static_cast<Derived&&>(this->comment(text)); }
+  TFPP_USAGE("expected comment(string_view text), on an object that is not const")
+  Derived& comment(...) const TFPP_REFUSED;
+  template <detail::Included Header = detail::EditHeader>
+  TFPP_BY_VALUE Derived erase_comments(std::string_view start = {}) &&
+    { return static_cast<Derived&&>(this->template erase_comments<Header>(start)); }
+  TFPP_USAGE("expected erase_comments(string_view start), on an object that is not const")
+  Derived& erase_comments(...) const TFPP_REFUSED;
+  TFPP_BY_VALUE Derived comment_value(const LiteralView& value) &&
+    { return static_cast<Derived&&>(this->comment_value(value)); }
+  TFPP_USAGE("expected comment_value(LiteralView value), on an object that is not const")
+  Derived& comment_value(...) const TFPP_REFUSED;
+  TFPP_BY_VALUE Derived comment_above(std::string_view text, std::string_view item) &&
+    { return static_cast<Derived&&>(this->comment_above(text, item)); }
+  TFPP_USAGE("expected comment_above(string_view text, string_view item), on an object that is "
+             "not const")
+  Derived& comment_above(...) const TFPP_REFUSED;
+  TFPP_BY_VALUE Derived comment_after(std::string_view item, std::string_view text) &&
+    { return static_cast<Derived&&>(this->comment_after(item, text)); }
+  TFPP_USAGE("expected comment_after(string_view item, string_view text), on an object that is "
+             "not const")
+  Derived& comment_after(...) const TFPP_REFUSED;
+  TFPP_BY_VALUE Derived comment_here(std::string_view text) &&
+    { return static_cast<Derived&&>(this->comment_here(text)); }
+  TFPP_USAGE("expected comment_here(string_view text), on an object that is not const")
+  Derived& comment_here(...) const TFPP_REFUSED;
+  // clang-format on
+  /// @endcond
 
  protected:
   // Code completion must not offer these. The library reaches them through `detail::store_of`.
@@ -384,6 +571,7 @@ class FluentBody : public detail::BodyStore {
   using BodyStore::add_to_list;
   using BodyStore::append_items;
   using BodyStore::change_or_restore;
+  using BodyStore::check_changeable;
   using BodyStore::comment_at_end;
   using BodyStore::comment_on;
   using BodyStore::copy_of;
@@ -437,6 +625,10 @@ namespace detail {
 template <class B>
 concept AnyBlock = std::derived_from<B, BodyStore> && !std::derived_from<B, Body>;
 
+/// A block, as a forwarding reference deduces it.
+template <class B>
+concept GivenBlock = AnyBlock<std::remove_cvref_t<B>>;
+
 /// Passes each body that `block` would make of `bodies` to `add`.
 template <class X>
 void for_each_body(const X& bodies, BodySink add) {
@@ -455,14 +647,14 @@ void append_top_level(Tape& tape, const BodyStore& block, const grammar::BlockTy
 
 template <class Derived>
 Derived& FluentBody<Derived>::block(const Name& type, std::initializer_list<MemberView> arguments,
-                                    const std::source_location& where) {
+                                    const std::source_location& where) & {
   return block(type, {}, arguments, where);
 }
 
 template <class Derived>
 template <detail::BodyFunction F>
 Derived& FluentBody<Derived>::block(const Name& type, const F& fill,
-                                    const std::source_location& where) {
+                                    const std::source_location& where) & {
   return block(type, {}, fill, where);
 }
 
@@ -470,7 +662,7 @@ template <class Derived>
 Derived& FluentBody<Derived>::block(const Name& type,
                                     std::initializer_list<std::string_view> labels,
                                     std::initializer_list<MemberView> arguments,
-                                    const std::source_location& where) {
+                                    const std::source_location& where) & {
   add_block(type, {labels.begin(), labels.size()}, arguments, where);
   return self();
 }
@@ -478,7 +670,7 @@ Derived& FluentBody<Derived>::block(const Name& type,
 template <class Derived>
 Derived& FluentBody<Derived>::block(const Name& type,
                                     std::initializer_list<std::string_view> labels,
-                                    const Body& body, const std::source_location& where) {
+                                    const Body& body, const std::source_location& where) & {
   add_block(type, {labels.begin(), labels.size()}, body, where);
   return self();
 }
@@ -487,13 +679,13 @@ template <class Derived>
 template <detail::BodyFunction F>
 Derived& FluentBody<Derived>::block(const Name& type,
                                     std::initializer_list<std::string_view> labels, const F& fill,
-                                    const std::source_location& where) {
+                                    const std::source_location& where) & {
   static_assert(!detail::takes_copy<F, Body>(),
                 "take the body by reference: [](Body& body) { ... }");
   change_or_restore([&] {
     Body body;
     fill(body);
-    block(type, labels, body, where);
+    block(type, labels, static_cast<const Body&>(body), where);
   });
   return self();
 }
@@ -502,7 +694,7 @@ template <class Derived>
 template <detail::BlockValues X>
 Derived& FluentBody<Derived>::block(const Name& type,
                                     std::initializer_list<std::string_view> labels, const X& bodies,
-                                    const std::source_location& where) {
+                                    const std::source_location& where) & {
   static_assert(!detail::Function<X>, "take the body by reference: [](Body& body) { ... }");
   static_assert(detail::Function<X> || detail::Bodies<X> || detail::BlockObjects<X>,
                 "expected the body of a nested block: {{\"key\", value}}, a Body, an Object, a "
@@ -521,7 +713,7 @@ Derived& FluentBody<Derived>::block(const Name& type,
 template <class Derived>
 template <detail::LabelRange R, class X>
 requires(!std::same_as<X, std::source_location>) Derived& FluentBody<Derived>::block(
-    const Name& type, const R& labels, const X& bodies, const std::source_location& where) {
+    const Name& type, const R& labels, const X& bodies, const std::source_location& where) & {
   add_blocks(type, detail::OwnedLabels(labels).view(), where,
              [&](detail::BodySink add) { detail::for_each_body(bodies, add); });
   return self();
@@ -529,26 +721,26 @@ requires(!std::same_as<X, std::source_location>) Derived& FluentBody<Derived>::b
 
 template <class Derived>
 Derived& FluentBody<Derived>::block_in_list(const Name& name,
-                                            std::initializer_list<MemberView> members) {
+                                            std::initializer_list<MemberView> members) & {
   add_block_to_list(name, members);
   return self();
 }
 
 template <class Derived>
-Derived& FluentBody<Derived>::block_in_list(const Name& name, const Body& body) {
+Derived& FluentBody<Derived>::block_in_list(const Name& name, const Body& body) & {
   add_block_to_list(name, body);
   return self();
 }
 
 template <class Derived>
 template <detail::BodyFunction F>
-Derived& FluentBody<Derived>::block_in_list(const Name& name, const F& fill) {
+Derived& FluentBody<Derived>::block_in_list(const Name& name, const F& fill) & {
   static_assert(!detail::takes_copy<F, Body>(),
                 "take the body by reference: [](Body& body) { ... }");
   change_or_restore([&] {
     Body body;
     fill(body);
-    block_in_list(name, body);
+    add_block_to_list(name, body);
   });
   return self();
 }
@@ -556,7 +748,7 @@ Derived& FluentBody<Derived>::block_in_list(const Name& name, const F& fill) {
 template <class Derived>
 template <detail::BodySource X>
 requires(!detail::BodyFunction<X>) Derived& FluentBody<Derived>::block_in_list(const Name& name,
-                                                                               const X& bodies) {
+                                                                               const X& bodies) & {
   change_or_restore([&] {
     detail::for_each_body(bodies, [&](const BodyStore& body) { add_block_to_list(name, body); });
   });
@@ -611,9 +803,9 @@ class Dynamic : public FluentBody<Dynamic> {
   /// Sets the list, set, map or object to iterate over. Required.
   ///
   ///     .for_each(List{80, 443})  // "for_each": [80, 443]
-  Dynamic& for_each(const ValueView& collection,
-                    std::source_location where = std::source_location::current())
-      TFPP_LIFETIMEBOUND {
+  Dynamic& for_each(
+      const ValueView& collection,
+      std::source_location where = std::source_location::current()) & TFPP_LIFETIMEBOUND {
     return set("for_each", collection, where);
   }
 
@@ -622,19 +814,20 @@ class Dynamic : public FluentBody<Dynamic> {
   ///     .iterator("port")  // "iterator": "port"
   ///
   /// @throws Error if a function has already built the content with a different iterator name.
-  Dynamic& iterator(std::string_view name) TFPP_LIFETIMEBOUND {
+  Dynamic& iterator(std::string_view name) & TFPP_LIFETIMEBOUND {
     return set("iterator", name, detail::no_location);
   }
   /// Sets the argument `name` to `value` like `FluentBody::set`, but setting "iterator" fails in
   /// the same way as `iterator`.
   Dynamic& set(const Name& name, const ValueView& value,
-               std::source_location where = std::source_location::current()) TFPP_LIFETIMEBOUND;
+               std::source_location where = std::source_location::current()) & TFPP_LIFETIMEBOUND;
 
   /// Sets the labels of the generated blocks, for block types that have labels.
   ///
   ///     .labels(List{expr("tag.key")})  // "labels": ["${tag.key}"]
-  Dynamic& labels(const ValueView& labels,
-                  std::source_location where = std::source_location::current()) TFPP_LIFETIMEBOUND {
+  Dynamic& labels(
+      const ValueView& labels,
+      std::source_location where = std::source_location::current()) & TFPP_LIFETIMEBOUND {
     return set("labels", labels, where);
   }
 
@@ -643,19 +836,19 @@ class Dynamic : public FluentBody<Dynamic> {
   ///     .content({{"key", expr("tag.key")}})  // "content": {"key": "${tag.key}"}
   ///
   /// @throws Error if there is already a `content` block.
-  Dynamic& content(std::initializer_list<MemberView> arguments,
-                   const std::source_location& where = std::source_location::current())
-      TFPP_LIFETIMEBOUND {
+  Dynamic& content(
+      std::initializer_list<MemberView> arguments,
+      const std::source_location& where = std::source_location::current()) & TFPP_LIFETIMEBOUND {
     return block("content", arguments, where);
   }
   Dynamic& content(const Body& body, const std::source_location& where =
-                                         std::source_location::current()) TFPP_LIFETIMEBOUND {
+                                         std::source_location::current()) & TFPP_LIFETIMEBOUND {
     return block("content", body, where);
   }
   template <detail::BodySource X>
   requires(!detail::BodyFunction<X>) Dynamic& content(
       const X& body,
-      const std::source_location& where = std::source_location::current()) TFPP_LIFETIMEBOUND {
+      const std::source_location& where = std::source_location::current()) & TFPP_LIFETIMEBOUND {
     return block("content", body, where);
   }
   /// Builds the body of each generated block by calling `fill(Body&, const Iterator&)` or
@@ -670,9 +863,9 @@ class Dynamic : public FluentBody<Dynamic> {
   ///   adds a `dynamic` block from another shared library that shadows this one's.
   template <class F>
   requires(std::invocable<F, Body&, const Iterator&> || detail::BodyFunction<F> ||
-           detail::Function<F>) Dynamic& content(const F& fill, const std::source_location& where =
-                                                                    std::source_location::current())
-      TFPP_LIFETIMEBOUND {
+           detail::Function<F>)
+      Dynamic& content(const F& fill, const std::source_location& where =
+                                          std::source_location::current()) & TFPP_LIFETIMEBOUND {
     constexpr bool takes_iterator = std::invocable<F, Body&, const Iterator&>;
     static_assert(takes_iterator ? !detail::takes_copy<F, Body, const Iterator&>()
                                  : detail::BodyFunction<F> && !detail::takes_copy<F, Body>(),
@@ -687,6 +880,56 @@ class Dynamic : public FluentBody<Dynamic> {
     return *this;
   }
 
+  /// @cond
+  // Generated by scripts/generate/twins.py from the setters above. Do not edit.
+  // clang-format off
+  TFPP_BY_VALUE Dynamic for_each(const ValueView& collection, TFPP_WHERE) &&
+    { return static_cast<Dynamic&&>(this->for_each(collection, where)); }
+  TFPP_USAGE("expected for_each(ValueView collection), on an object that is not const")
+  Dynamic& for_each(...) const TFPP_REFUSED;
+  TFPP_BY_VALUE Dynamic iterator(std::string_view name) &&
+    { return static_cast<Dynamic&&>(this->iterator(name)); }
+  TFPP_USAGE("expected iterator(string_view name), on an object that is not const")
+  Dynamic& iterator(...) const TFPP_REFUSED;
+  TFPP_BY_VALUE Dynamic set(const Name& name, const ValueView& value, TFPP_WHERE) &&
+    { return static_cast<Dynamic&&>(this->set(name, value, where)); }
+  TFPP_USAGE("expected set(Name name, ValueView value), on an object that is not const")
+  Dynamic& set(...) const TFPP_REFUSED;
+  TFPP_BY_VALUE Dynamic labels(const ValueView& labels, TFPP_WHERE) &&
+    { return static_cast<Dynamic&&>(this->labels(labels, where)); }
+  TFPP_USAGE("expected labels(ValueView labels), on an object that is not const")
+  Dynamic& labels(...) const TFPP_REFUSED;
+  TFPP_BY_VALUE Dynamic content(std::initializer_list<MemberView> arguments, TFPP_WHERE) &&
+    { return static_cast<Dynamic&&>(this->content(arguments, where)); }
+  TFPP_BY_VALUE Dynamic content(const Body& body, TFPP_WHERE) &&
+    { return static_cast<Dynamic&&>(this->content(body, where)); }
+  template <detail::MarkableAs<Body> Given>
+  Dynamic& content(Given& body, TFPP_WHERE) &
+    { return detail::with_marked(this->content(static_cast<const Given&>(body), where), body,
+      "content", where); }
+  template <detail::MarkableAs<Body> Given>
+  TFPP_BY_VALUE Dynamic content(Given& body, TFPP_WHERE) &&
+    { return static_cast<Dynamic&&>(this->content(body, where)); }
+  template <detail::BodySource X> requires(!detail::BodyFunction<X>)
+  TFPP_BY_VALUE Dynamic content(const X& body, TFPP_WHERE) &&
+    { return static_cast<Dynamic&&>(this->content(body, where)); }
+  template <detail::Markable X> requires(detail::BodySource<X> && (!detail::BodyFunction<X>))
+  Dynamic& content(X& body, TFPP_WHERE) &
+    { return detail::with_marked(this->content(static_cast<const X&>(body), where), body, "content",
+      where); }
+  template <detail::Markable X> requires(detail::BodySource<X> && (!detail::BodyFunction<X>))
+  TFPP_BY_VALUE Dynamic content(X& body, TFPP_WHERE) &&
+    { return static_cast<Dynamic&&>(this->content(body, where)); }
+  template <class F> requires(std::invocable<F, Body&, const Iterator&> || detail::BodyFunction<F>
+      || detail::Function<F>)
+  TFPP_BY_VALUE Dynamic content(const F& fill, TFPP_WHERE) &&
+    { return static_cast<Dynamic&&>(this->content(fill, where)); }
+  TFPP_USAGE("expected content({arguments}) or content(Body body) or content(body) or "
+             "content(fill), on an object that is not const")
+  Dynamic& content(...) const TFPP_REFUSED;
+  // clang-format on
+  /// @endcond
+
  private:
   void fill_content(const std::source_location& where,
                     detail::FunctionRef<void(Body&, const Iterator&)> fill);
@@ -696,7 +939,7 @@ class Dynamic : public FluentBody<Dynamic> {
 };
 
 template <class Derived>
-Derived& FluentBody<Derived>::dynamic(const Dynamic& blocks) {
+Derived& FluentBody<Derived>::dynamic(const Dynamic& blocks) & {
   add_block(blocks);
   return self();
 }

@@ -100,8 +100,8 @@ class Document : public detail::Printable, private detail::Watched {
   Document& operator=(Document&& other) noexcept;
   ~Document();
 
-  /// Adds copies of `blocks`. Later changes to the originals do not affect the document; use `edit`
-  /// to change a block that has been added. Takes time linear in the size of the blocks.
+  /// Adds copies of `blocks`. Changing an original afterward throws `Error`; use `edit` to change
+  /// a block that has been added. Takes time linear in the size of the blocks.
   ///
   ///     doc.add(Variable("a"), Variable("b"))  // {"variable": {"a": {}, "b": {}}}
   ///
@@ -110,9 +110,9 @@ class Document : public detail::Printable, private detail::Watched {
   /// @throws Error if a block is not allowed in this kind of file or conflicts with an existing
   ///   block. For a conflict, the message names the C++ lines or files of both. Earlier arguments
   ///   of the call remain added.
-  template <detail::AnyBlock... Blocks>
-  requires(sizeof...(Blocks) > 0) Document& add(const Blocks&... blocks) TFPP_LIFETIMEBOUND {
-    (add_block(blocks), ...);
+  template <detail::GivenBlock... Blocks>
+  requires(sizeof...(Blocks) > 0) Document& add(Blocks&&... blocks) & TFPP_LIFETIMEBOUND {
+    ((add_block(blocks), detail::mark_added(blocks, {})), ...);
     return *this;
   }
 
@@ -127,9 +127,10 @@ class Document : public detail::Printable, private detail::Watched {
   /// @throws Error like the overload above, or if a document is another kind of file. A document is
   ///   added completely or not at all.
   template <class... Parts>
-  requires(!(detail::AnyBlock<Parts> &&
-             ...)) Document& add(const Parts&... parts) TFPP_LIFETIMEBOUND {
-    (detail::for_each_part(parts, [this](const auto& part) { this->add_part(part); }), ...);
+  requires(!(detail::GivenBlock<Parts> &&
+             ...)) Document& add(Parts&&... parts) & TFPP_LIFETIMEBOUND {
+    const auto add_one = [this](const auto& part) { this->add_part(part); };
+    ((detail::for_each_part(parts, add_one), detail::mark_added(parts, {this})), ...);
     return *this;
   }
 
@@ -138,21 +139,21 @@ class Document : public detail::Printable, private detail::Watched {
   ///     doc.comment("Do not edit.")  // {"//": "Do not edit."}
   ///
   /// @throws Error if `text` is not valid UTF-8.
-  Document& comment(std::string_view text) TFPP_LIFETIMEBOUND;
+  Document& comment(std::string_view text) & TFPP_LIFETIMEBOUND;
 
   /// Adds a comment that holds data instead of text, as some generators write for other tools.
   ///
   ///     doc.comment_value({{"stack", "web"}})  // "//": {"stack": "web"}
   ///
   /// @throws Error for any value that `Literal` rejects.
-  Document& comment_value(const LiteralView& value) TFPP_LIFETIMEBOUND;
+  Document& comment_value(const LiteralView& value) & TFPP_LIFETIMEBOUND;
 
   /// Adds a comment that stands alone after the blocks so far. JSON has it at the top of the file.
   ///
   ///     doc.add(network).comment_here("--- Servers ---").add(web);
   ///
   /// @throws Error if `text` is not valid UTF-8.
-  Document& comment_here(std::string_view text) TFPP_LIFETIMEBOUND;
+  Document& comment_here(std::string_view text) & TFPP_LIFETIMEBOUND;
 
   /// Returns the kind of file, such as `FileKind::configuration` or `FileKind::test`.
   [[nodiscard]] FileKind kind() const noexcept { return kind_; }
@@ -210,22 +211,22 @@ class Document : public detail::Printable, private detail::Watched {
   /// These functions require <tfpp/edit.hpp> and are documented there.
   /// @{
   template <class B, class F, detail::Included = detail::EditHeader>
-  Document& edit(std::string_view address, F&& edit) TFPP_LIFETIMEBOUND;
+  Document& edit(std::string_view address, F&& edit) & TFPP_LIFETIMEBOUND;
   template <class B, class F, detail::Included = detail::EditHeader>
   std::size_t for_each(std::string_view pattern, F&& edit);
   template <detail::Included = detail::EditHeader>
-  Document& erase(std::string_view address) TFPP_LIFETIMEBOUND;
+  Document& erase(std::string_view address) & TFPP_LIFETIMEBOUND;
   template <class Condition, detail::Included = detail::EditHeader>
   std::size_t erase_if(Condition&& condition);
   template <detail::Included = detail::EditHeader>
-  Document& erase_comments(std::string_view start = {}) TFPP_LIFETIMEBOUND;
+  Document& erase_comments(std::string_view start = {}) & TFPP_LIFETIMEBOUND;
   template <detail::Included = detail::EditHeader>
   Document& rename(std::string_view from, std::string_view to,
-                   const RenameOptions& options) TFPP_LIFETIMEBOUND;
+                   const RenameOptions& options) & TFPP_LIFETIMEBOUND;
   template <detail::Included = detail::EditHeader>
-  Document& rename(std::string_view from, std::string_view to) TFPP_LIFETIMEBOUND;
+  Document& rename(std::string_view from, std::string_view to) & TFPP_LIFETIMEBOUND;
   template <detail::AnyBlock B, detail::Included = detail::EditHeader>
-  Document& add_or_replace(const B& block) TFPP_LIFETIMEBOUND;
+  Document& add_or_replace(const B& block) & TFPP_LIFETIMEBOUND;
   /// @}
 
   /// Returns whether two documents mean the same to Terraform and have the same comments. Requires
@@ -234,6 +235,73 @@ class Document : public detail::Printable, private detail::Watched {
   friend bool operator==(const A& a, const B& b) {
     return detail::RequiredEquality<A>::type::of_documents(a, b);
   }
+
+  /// @cond
+  // Generated by scripts/generate/twins.py from the setters above. Do not edit.
+  // clang-format off
+  template <detail::GivenBlock... Blocks> requires(sizeof...(Blocks) > 0)
+  TFPP_BY_VALUE Document add(Blocks&&... blocks) &&
+    { return static_cast<Document&&>(this->add(static_cast<Blocks&&>(blocks)...)); }
+  template <class... Parts> requires(!(detail::GivenBlock<Parts> && ...))
+  TFPP_BY_VALUE Document add(Parts&&... parts) &&
+    { return static_cast<Document&&>(this->add(static_cast<Parts&&>(parts)...)); }
+  TFPP_USAGE("expected add(blocks...) or add(parts...), on an object that is not const")
+  Document& add(...) const TFPP_REFUSED;
+  TFPP_BY_VALUE Document comment(std::string_view text) &&
+    { return static_cast<Document&&>(this->comment(text)); }
+  TFPP_USAGE("expected comment(string_view text), on an object that is not const")
+  Document& comment(...) const TFPP_REFUSED;
+  TFPP_BY_VALUE Document comment_value(const LiteralView& value) &&
+    { return static_cast<Document&&>(this->comment_value(value)); }
+  TFPP_USAGE("expected comment_value(LiteralView value), on an object that is not const")
+  Document& comment_value(...) const TFPP_REFUSED;
+  TFPP_BY_VALUE Document comment_here(std::string_view text) &&
+    { return static_cast<Document&&>(this->comment_here(text)); }
+  TFPP_USAGE("expected comment_here(string_view text), on an object that is not const")
+  Document& comment_here(...) const TFPP_REFUSED;
+  template <class B, class F, detail::Included Header = detail::EditHeader>
+  TFPP_BY_VALUE Document edit(std::string_view address, F&& edit) &&
+    { return static_cast<Document&&>(this->template edit<B, F, Header>(address,
+      static_cast<F&&>(edit))); }
+  TFPP_USAGE("expected edit<Resource>(address, function), with the class of the block, on an "
+             "object that is not const")
+  Document& edit(...) const TFPP_REFUSED;
+  template <detail::Included Header = detail::EditHeader>
+  TFPP_BY_VALUE Document erase(std::string_view address) &&
+    { return static_cast<Document&&>(this->template erase<Header>(address)); }
+  TFPP_USAGE("expected erase(string_view address), on an object that is not const")
+  Document& erase(...) const TFPP_REFUSED;
+  template <detail::Included Header = detail::EditHeader>
+  TFPP_BY_VALUE Document erase_comments(std::string_view start = {}) &&
+    { return static_cast<Document&&>(this->template erase_comments<Header>(start)); }
+  TFPP_USAGE("expected erase_comments(string_view start), on an object that is not const")
+  Document& erase_comments(...) const TFPP_REFUSED;
+  template <detail::Included Header = detail::EditHeader>
+  TFPP_BY_VALUE Document rename(std::string_view from, std::string_view to, const RenameOptions&
+      options) &&
+    { return static_cast<Document&&>(this->template rename<Header>(from, to, options)); }
+  template <detail::Included Header = detail::EditHeader>
+  TFPP_BY_VALUE Document rename(std::string_view from, std::string_view to) &&
+    { return static_cast<Document&&>(this->template rename<Header>(from, to)); }
+  TFPP_USAGE("expected rename(string_view from, string_view to, RenameOptions options) or "
+             "rename(string_view from, string_view to), on an object that is not const")
+  Document& rename(...) const TFPP_REFUSED;
+  template <detail::AnyBlock B, detail::Included Header = detail::EditHeader>
+  TFPP_BY_VALUE Document add_or_replace(const B& block) &&
+    { return static_cast<Document&&>(this->template add_or_replace<B, Header>(block)); }
+  template <detail::Markable B, detail::Included Header = detail::EditHeader>
+      requires(detail::AnyBlock<B>)
+  Document& add_or_replace(B& block) &
+    { return detail::with_marked(this->template add_or_replace<B, Header>(static_cast<const
+      B&>(block)), block, "add_or_replace"); }
+  template <detail::Markable B, detail::Included Header = detail::EditHeader>
+      requires(detail::AnyBlock<B>)
+  TFPP_BY_VALUE Document add_or_replace(B& block) &&
+    { return static_cast<Document&&>(this->template add_or_replace<B, Header>(block)); }
+  TFPP_USAGE("expected add_or_replace(block), on an object that is not const")
+  Document& add_or_replace(...) const TFPP_REFUSED;
+  // clang-format on
+  /// @endcond
 
  protected:
   /// Creates an empty file of the given kind.
@@ -244,6 +312,17 @@ class Document : public detail::Printable, private detail::Watched {
 
  private:
   friend struct detail::DocumentAccess;
+
+  friend void note_added(Document& document, const detail::Addition& /*addition*/) noexcept {
+    document.alive_.note_added();
+  }
+
+  /// Throws `Error` if this has been added to something else. Every change calls it.
+  TFPP_ACCESSOR void check_changeable() const {
+    if (!alive_.is_changeable()) [[unlikely]]
+      fail_change();
+  }
+  [[noreturn]] void fail_change() const;
 
   /// Returns `*this`, unless it has been destroyed; see `Alive`.
   TFPP_ACCESSOR Document& checked() {
@@ -269,7 +348,7 @@ class Document : public detail::Printable, private detail::Watched {
   [[noreturn]] void fail_collision(const detail::Collision& collision,
                                    detail::BlockRef later) const;
 
-  detail::Alive alive_{};
+  detail::Addable alive_{};
   detail::Tape tape_{};
   detail::BlockTree tree_{};
   detail::Declarations declarations_{};
@@ -286,6 +365,8 @@ namespace detail {
 /// Gives the loader and the editor access to the private members of a `Document`.
 struct DocumentAccess {
   static Document make(FileKind kind) { return Document(kind); }
+  /// Throws `Error` if `document` has been added to something else.
+  static void check_changeable(const Document& document) { document.check_changeable(); }
   /// Returns the tape with the blocks and the comments between them.
   static Tape& tape(Document& document) { return document.checked().tape_; }
   static const Tape& tape(const Document& document) { return document.checked().tape_; }

@@ -102,7 +102,7 @@ bool replace_namesake(Document& document, const BodyStore& block);
 ///   through its parameter and through the document, or renames something that the parameter then
 ///   still refers to. Exceptions from `edit` propagate.
 template <class B, class F, detail::Included>
-Document& Document::edit(std::string_view address, F&& edit) TFPP_LIFETIMEBOUND {
+Document& Document::edit(std::string_view address, F&& edit) & TFPP_LIFETIMEBOUND {
   detail::edit_at(*this, address, detail::TypedEdit<B, F>{edit});
   return *this;
 }
@@ -135,7 +135,7 @@ std::size_t Document::for_each(std::string_view pattern, F&& edit) {
 ///
 /// @throws Error if there is no such block.
 template <detail::Included>
-Document& Document::erase(std::string_view address) TFPP_LIFETIMEBOUND {
+Document& Document::erase(std::string_view address) & TFPP_LIFETIMEBOUND {
   detail::erase_at(*this, address);
   return *this;
 }
@@ -174,12 +174,12 @@ std::size_t Document::erase_if(Condition&& condition) {
 ///   or invalid, or if the addresses differ in more than the last name.
 template <detail::Included>
 Document& Document::rename(std::string_view from, std::string_view to,
-                           const RenameOptions& options) TFPP_LIFETIMEBOUND {
+                           const RenameOptions& options) & TFPP_LIFETIMEBOUND {
   detail::rename_in(*this, from, to, options);
   return *this;
 }
 template <detail::Included>
-Document& Document::rename(std::string_view from, std::string_view to) TFPP_LIFETIMEBOUND {
+Document& Document::rename(std::string_view from, std::string_view to) & TFPP_LIFETIMEBOUND {
   return rename(from, to, {});
 }
 
@@ -190,7 +190,7 @@ Document& Document::rename(std::string_view from, std::string_view to) TFPP_LIFE
 ///
 /// @throws Error under the same conditions as `add`, except for a duplicate address.
 template <detail::AnyBlock B, detail::Included>
-Document& Document::add_or_replace(const B& block) TFPP_LIFETIMEBOUND {
+Document& Document::add_or_replace(const B& block) & TFPP_LIFETIMEBOUND {
   return detail::replace_namesake(*this, block) ? *this : add(block);
 }
 

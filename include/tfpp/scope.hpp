@@ -9,6 +9,8 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <type_traits>
+#include <utility>
 #include <vector>
 
 /// Name prefixes that let a reusable component add its blocks to one document several times.
@@ -54,27 +56,33 @@ class Scope {  // Write ::Scope for a type of your own.
   ~Scope() = default;
 
   /// Adds a block and returns it as it was added, so that code outside the scope can refer to it.
+  /// Changing the original or the result afterward throws `Error`.
   ///
   ///     blue.add(Resource("aws_instance", "web")).attr("id")  // aws_instance.blue_web.id
   ///
   /// @throws Error if the prefixed name is taken. The message names the C++ lines of both blocks.
   ///   Also if an earlier block that refers to this one has been renamed, moved or erased since,
   ///   or if a `moved` block has the same `from` as an earlier one, but a different `to`.
-  template <detail::AnyBlock B>
-  B add(const B& block) {
-    return detail::typed_block<B>(add_block(block));
+  template <detail::GivenBlock B>
+  std::remove_cvref_t<B> add(B&& block) {
+    auto added = detail::typed_block<std::remove_cvref_t<B>>(add_block(block));
+    detail::mark_added(block, {});
+    detail::mark_added(added, {});
+    return added;
   }
   /// Adds several blocks, and fails like the overload above.
-  template <detail::AnyBlock... Blocks>
-  requires(sizeof...(Blocks) > 1) void add(const Blocks&... blocks) {
-    add_part(detail::DocumentAccess::make(document_.kind()).add(blocks...));
+  template <detail::GivenBlock... Blocks>
+  requires(sizeof...(Blocks) > 1) void add(Blocks&&... blocks) {
+    add_part(detail::DocumentAccess::make(document_.kind()).add(std::as_const(blocks)...));
+    (detail::mark_added(blocks, {&document_}), ...);
   }
   /// Adds `parts`: documents, blocks, and ranges of either. If one fails, none is added.
   ///
   ///     blue.add(server());  // server() returns a Document
   template <class... Parts>
-  requires(!(detail::AnyBlock<Parts> && ...)) void add(const Parts&... parts) {
-    add_part(detail::DocumentAccess::make(document_.kind()).add(parts...));
+  requires(!(detail::GivenBlock<Parts> && ...)) void add(Parts&&... parts) {
+    add_part(detail::DocumentAccess::make(document_.kind()).add(std::as_const(parts)...));
+    (detail::mark_added(parts, {&document_}), ...);
   }
 
   /// Returns a name with this scope's prefix: `blue.name("web")` is `blue_web`.

@@ -62,13 +62,14 @@ class StreamWriter {
   StreamWriter& operator=(const StreamWriter&) = delete;
   ~StreamWriter() = default;
 
-  /// Writes a block. The text may stay buffered until `finish`.
+  /// Writes a block. The text may stay buffered until `finish`. The writer must be a variable.
   /// @throws Error if the block's group is already closed, if a block with the same name was
   ///   already written, or if `to_json` would reject the block.
-  template <detail::AnyBlock B>
-  StreamWriter& add(const B& added) TFPP_LIFETIMEBOUND {
+  template <detail::GivenBlock B>
+  StreamWriter& add(B&& added) & TFPP_LIFETIMEBOUND {
     alive_.check();
     stream_.add(added);
+    detail::mark_added(added, {});
     return *this;
   }
 

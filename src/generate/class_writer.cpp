@@ -402,20 +402,20 @@ void ClassWriter::write_nested_constructors(const std::string& name, const Membe
 }
 
 /// Writes a setter, and its overload for the required arguments of a nested class in braces.
-/// @param start the declaration up to the opening parenthesis
-void ClassWriter::write_setter(const std::string& start, const Member& member,
+void ClassWriter::write_setter(const SetterHead& start, const Member& member,
                                const std::string& parameter, bool has_key) {
-  const std::string head = has_key ? start + "std::string_view key, " : start;
-  const std::string store =
-      has_key ? "return tf::store(*this, key, value);" : "return tf::store(*this, value);";
-  const auto plain = [&] {
-    code_.function(joined({head, parameter, " value) TFPP_LIFETIMEBOUND"}), store);
-  };
+  const std::string head = joined({start.declaration, has_key ? "std::string_view key, " : ""});
+  const std::string_view stored =
+      has_key ? "tf::store(*this, key, value)" : "tf::store(*this, value)";
+  const std::string store = start.is_on_temporary ? joined({"return ::std::move(", stored, ");"})
+                                                  : joined({"return ", stored, ";"});
+  const std::string_view end = start.is_on_temporary ? ") &&" : ") & TFPP_LIFETIMEBOUND";
+  const auto plain = [&] { code_.function(joined({head, parameter, " value", end}), store); };
   if (has_key ? member.braces == nullptr : !takes_designators(member)) return plain();
   const bool is_empty = member.braces->usage.empty();
   const auto overload = [&](const std::string& given, const std::string& value) {
     code_.line({head, given, is_empty ? "," : " given,"});
-    code_.open({"    tf::Location where = tf::Location::current()) TFPP_LIFETIMEBOUND {"});
+    code_.open({"    tf::Location where = tf::Location::current()", end, " {"});
     code_.line({parameter, " value(", value, ", where);"});
     code_.line({store});
     code_.close("}");
@@ -447,7 +447,9 @@ void ClassWriter::write_setters(const std::string& name, const Members& members,
   for (const Member& member : members) {
     for (const std::string& setter : function_names(member.name)) {
       code_.blank();
-      write_setters_of(member, joined({name, "& ", setter, "("}), role);
+      write_setters_of(member, {joined({name, "& ", setter, "("})}, role);
+      if (!member.item.is_read_only())
+        write_setters_of(member, {joined({"[[nodiscard]] ", name, " ", setter, "("}), true}, role);
       if (member.braces != nullptr) write_other_braces(setter, member);
     }
     if (inherited.contains(member.name)) code_.line({"using Base::", member.name, ";"});
@@ -469,13 +471,13 @@ void ClassWriter::write_other_braces(const std::string& setter, const Member& me
   code_.line({"void ", setter, "(...) const volatile TFPP_REFUSED;"});
 }
 
-/// @param head the declaration up to the opening parenthesis, without attributes
-void ClassWriter::write_setters_of(const Member& member, const std::string& head, Role role) {
+void ClassWriter::write_setters_of(const Member& member, const SetterHead& head, Role role) {
   const SchemaItem item = member.item;
   if (item.is_read_only())
-    return code_.line({head, "tf::ReadOnly<names::", member.name, ">) const;"});
-  const std::string start = deprecation_of(item) + head;
-  code_.comment(setter_comment(item, item.is_required() && role != Role::plain_object));
+    return code_.line({head.declaration, "tf::ReadOnly<names::", member.name, ">) const;"});
+  const SetterHead start{deprecation_of(item) + head.declaration, head.is_on_temporary};
+  if (!head.is_on_temporary)
+    code_.comment(setter_comment(item, item.is_required() && role != Role::plain_object));
   write_setter(start, member, parameter_of(member), /*has_key=*/false);
   if (member.alias.empty() || item.type().kind() != Kind::map ||
       item.type().element().kind() != Kind::object)
@@ -486,7 +488,7 @@ void ClassWriter::write_setters_of(const Member& member, const std::string& head
                     ", tf::required | tf::labeled | tf::single",
                     member.braces != nullptr ? " | tf::overloaded>" : ">"})
           : joined({"tf::Argument<names::", member.name, ", tf::Object<", member.alias, ">>"});
-  code_.comment("Sets one entry of the map.");
+  if (!head.is_on_temporary) code_.comment("Sets one entry of the map.");
   write_setter(start, member, entry, /*has_key=*/true);
 }
 

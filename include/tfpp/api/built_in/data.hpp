@@ -25,24 +25,36 @@ struct Store : tf::TypedBody<Store<Lazy>> {
   };
 
   /// Write-only: the value is never stored, and references to it are null.
-  Store& input(tf::Argument<names::input, tf::Any> value) TFPP_LIFETIMEBOUND {
+  Store& input(tf::Argument<names::input, tf::Any> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Store input(tf::Argument<names::input, tf::Any> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   Store& output(tf::ReadOnly<names::output>) const;
 
-  Store& replace(tf::Argument<names::replace, tf::Bool> value) TFPP_LIFETIMEBOUND {
+  Store& replace(tf::Argument<names::replace, tf::Bool> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
   }
+  [[nodiscard]] Store replace(tf::Argument<names::replace, tf::Bool> value) && {
+    return ::std::move(tf::store(*this, value));
+  }
 
-  Store& sensitive(tf::Argument<names::sensitive, tf::Bool> value) TFPP_LIFETIMEBOUND {
+  Store& sensitive(tf::Argument<names::sensitive, tf::Bool> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Store sensitive(tf::Argument<names::sensitive, tf::Bool> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   Store& sensitive_output(tf::ReadOnly<names::sensitive_output>) const;
 
-  Store& version(tf::Argument<names::version, tf::Any> value) TFPP_LIFETIMEBOUND {
+  Store& version(tf::Argument<names::version, tf::Any> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Store version(tf::Argument<names::version, tf::Any> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 };
 
@@ -113,8 +125,11 @@ struct Data
   Data& id(tf::ReadOnly<names::id>) const;
   using Base::id;
 
-  Data& input(tf::Argument<names::input, tf::Any> value) TFPP_LIFETIMEBOUND {
+  Data& input(tf::Argument<names::input, tf::Any> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Data input(tf::Argument<names::input, tf::Any> value) && {
+    return ::std::move(tf::store(*this, value));
   }
   using Base::input;
 
@@ -124,20 +139,33 @@ struct Data
   /// Sets the block.
   template <class = void>
   Data& store(
-      tf::Blocks<names::store, Store, tf::overloaded | tf::single> value) TFPP_LIFETIMEBOUND {
+      tf::Blocks<names::store, Store, tf::overloaded | tf::single> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
   }
   Data& store(const data::StoreBraces<Store>&,
-      tf::Location where = tf::Location::current()) TFPP_LIFETIMEBOUND {
+      tf::Location where = tf::Location::current()) & TFPP_LIFETIMEBOUND {
     tf::Blocks<names::store, Store, tf::overloaded | tf::single> value(Store(), where);
     return tf::store(*this, value);
+  }
+  template <class = void>
+  [[nodiscard]] Data store(tf::Blocks<names::store, Store, tf::overloaded | tf::single> value) && {
+    return ::std::move(tf::store(*this, value));
+  }
+  [[nodiscard]] Data store(const data::StoreBraces<Store>&,
+      tf::Location where = tf::Location::current()) && {
+    tf::Blocks<names::store, Store, tf::overloaded | tf::single> value(Store(), where);
+    return ::std::move(tf::store(*this, value));
   }
   TFPP_REMEDY("braces take exactly the required arguments; otherwise pass [](auto& it) { it.name(x); }")
   void store(...) const volatile TFPP_REFUSED;
   using Base::store;
 
-  Data& triggers_replace(tf::Argument<names::triggers_replace, tf::Any> value) TFPP_LIFETIMEBOUND {
+  Data& triggers_replace(
+      tf::Argument<names::triggers_replace, tf::Any> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Data triggers_replace(tf::Argument<names::triggers_replace, tf::Any> value) && {
+    return ::std::move(tf::store(*this, value));
   }
   using Base::triggers_replace;
 };

@@ -22,7 +22,8 @@ void erase_comment_lines(Document& document, std::string_view start);
 ///     web.erase_comments("tags.Name:");
 template <class Derived>
 template <detail::Included>
-Derived& FluentBody<Derived>::erase_comments(std::string_view start) {
+Derived& FluentBody<Derived>::erase_comments(std::string_view start) & {
+  check_changeable();
   detail::erase_comment_lines(*this, start);
   return self();
 }
@@ -31,7 +32,8 @@ Derived& FluentBody<Derived>::erase_comments(std::string_view start) {
 ///
 ///     doc.erase_comments("Generated").comment("Generated on Monday.");
 template <detail::Included>
-Document& Document::erase_comments(std::string_view start) TFPP_LIFETIMEBOUND {
+Document& Document::erase_comments(std::string_view start) & TFPP_LIFETIMEBOUND {
+  check_changeable();
   detail::erase_comment_lines(*this, start);
   return *this;
 }

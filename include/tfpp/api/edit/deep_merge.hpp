@@ -32,7 +32,8 @@ void merge_into(BodyStore& body, const Name& name, const ValueView& members);
 /// @see https://developer.hashicorp.com/terraform/language/functions/merge
 template <class Derived>
 template <detail::Included>
-Derived& FluentBody<Derived>::merge(const Name& name, const ValueView& members) {
+Derived& FluentBody<Derived>::merge(const Name& name, const ValueView& members) & {
+  check_changeable();
   detail::merge_into(*this, name, members);
   return self();
 }

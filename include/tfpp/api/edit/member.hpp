@@ -43,7 +43,8 @@ std::optional<std::string> set_inside(BodyStore& body, std::string_view path,
 ///   `a.b`.
 template <class Derived>
 template <detail::Included>
-Derived& FluentBody<Derived>::set_in(std::string_view path, const ValueView& value) {
+Derived& FluentBody<Derived>::set_in(std::string_view path, const ValueView& value) & {
+  check_changeable();
   if (const auto argument = detail::set_inside(*this, path, value))
     self().set(Name(*argument), value, detail::no_location);
   return self();

@@ -33,7 +33,8 @@ void edit_nested(BodyStore& block, std::string_view type, BodyEdit edit);
 /// that.
 template <class Derived>
 template <detail::Included>
-Derived& FluentBody<Derived>::erase_blocks(std::string_view type) {
+Derived& FluentBody<Derived>::erase_blocks(std::string_view type) & {
+  check_changeable();
   detail::erase_nested(*this, type);
   return self();
 }
@@ -51,10 +52,11 @@ Derived& FluentBody<Derived>::erase_blocks(std::string_view type) {
 ///   enclosing block is then unchanged.
 template <class Derived>
 template <detail::BodyFunction F, detail::Included>
-Derived& FluentBody<Derived>::edit_blocks(std::string_view type, const F& edit) {
+Derived& FluentBody<Derived>::edit_blocks(std::string_view type, const F& edit) & {
   static_assert(!detail::takes_copy<F, Body>(),
                 "take the body by reference: [](Body& body) { ... }");
   const auto edit_one = [&edit](Body& body) { edit(body); };
+  check_changeable();
   detail::edit_nested(*this, type, edit_one);
   return self();
 }

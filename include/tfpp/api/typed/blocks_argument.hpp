@@ -78,6 +78,11 @@ class Blocks : public detail::PendingBlocks {
       : PendingBlocks(Name, Flags, where) {
     take_blocks(blocks, where);
   }
+  template <detail::Markable V>
+  Blocks(V& blocks, Location where = Location::current()) : PendingBlocks(Name, Flags, where) {
+    take_blocks(blocks, where);
+    detail::mark_added(blocks, {nullptr, Name, where});
+  }
   Blocks(std::initializer_list<C> blocks, Location where = Location::current())
       : PendingBlocks(Name, Flags, where) {
     take_blocks(blocks, where);

@@ -22,19 +22,13 @@
   "it.name(x); }; for a map, write {{key, value}}, or Object{{key, value}} inside a list; " \
   "call an attribute: a.id()"
 
-/// @private `TFPP_REMEDY` and `TFPP_REFUSED` enclose a declaration as `TFPP_MISTAKE` does, without
-/// g++'s notes about the macro.
-///
-/// `TFPP_NAMED_REMEDY` and `TFPP_REFUSED_BY` enclose a constructor whose error must name the class.
-/// Clang omits the class of an unavailable constructor, so it gets a definition that fails instead.
+/// @private `TFPP_NAMED_REMEDY` and `TFPP_REFUSED_BY` enclose a constructor whose error must name
+/// the class. Clang omits the class of an unavailable constructor, so it gets a definition that
+/// fails instead.
 #if TFPP_SHOWS_DELETED
-#define TFPP_REMEDY(text) template <::tfpp::detail::Remedy = ::tfpp::detail::Remedy{text}>
-#define TFPP_REFUSED = delete
 #define TFPP_NAMED_REMEDY TFPP_REMEDY
 #define TFPP_REFUSED_BY(initializer, failure) = delete
 #else
-#define TFPP_REMEDY(text) TFPP_UNAVAILABLE(text)
-#define TFPP_REFUSED TFPP_OR_DELETED
 #define TFPP_NAMED_REMEDY(text) template <class = void>
 // NOLINTNEXTLINE(bugprone-macro-parentheses): an initializer takes none.
 #define TFPP_REFUSED_BY(initializer, failure) : initializer { failure; } \

@@ -10,13 +10,13 @@ namespace tfpp::detail {
 
 [[noreturn]] TFPP_NOINLINE TFPP_COLD inline void fail_destroyed() {
   throw Error(
-      "this object has already been destroyed; store the result of a chain by value, as in "
-      "`const auto web = Resource(...).set(...)`, and not with `&`");
+      "this object has already been destroyed; keep a copy of it, and not a reference or a "
+      "pointer");
 }
 
-/// The first member of each class whose setters chain. It catches the use of a reference to a
-/// finished chain, as in `const auto& r = Resource("a_b", "c").set("x", 1)`, whose buffer may by
-/// then belong to another object.
+/// The first member of each class whose setters chain. It catches the use of a reference to an
+/// object that is gone, such as a function's local block, whose buffer may by then belong to
+/// another object.
 ///
 /// Such a use is undefined behavior, so this is a best effort. It fails if another object of the
 /// same class lives at that address. In a `noexcept` function, the error ends the program.
@@ -46,8 +46,59 @@ class Alive {
   }
 
  private:
+  friend class Addable;
+
   static constexpr std::uint32_t alive = 0xA11FE5A1;
   std::uint32_t mark_ = alive;
+};
+
+/// An `Alive` that also records whether its object has been added to another one. That holds a
+/// copy, so a later change would be lost. The record moves with the object, but is not copied.
+class Addable {
+ public:
+  Addable() noexcept = default;
+  Addable(const Addable& other) { other.check(); }
+  Addable& operator=(const Addable& other) {
+    check();
+    other.check();
+    if (this != &other) forget();
+    return *this;
+  }
+  // NOLINTBEGIN(bugprone-exception-escape): the classes that hold this must move without throwing.
+  Addable(Addable&& other) noexcept { take(other); }
+  Addable& operator=(Addable&& other) noexcept {
+    check();
+    take(other);
+    return *this;
+  }
+  // NOLINTEND(bugprone-exception-escape)
+  ~Addable() = default;
+
+  /// See `Alive::check`.
+  TFPP_ACCESSOR void check() const {
+    if (!is_changeable() && mark() != added) [[unlikely]]
+      fail_destroyed();
+  }
+  /// Returns false if the object has been added or destroyed.
+  [[nodiscard]] TFPP_ACCESSOR bool is_changeable() const noexcept { return mark() == Alive::alive; }
+
+  void note_added() noexcept { alive_.mark_ = added; }
+  void forget() noexcept { alive_.mark_ = Alive::alive; }
+
+ private:
+  static constexpr std::uint32_t added = 0xADDED5A1;
+
+  [[nodiscard]] TFPP_ACCESSOR std::uint32_t mark() const noexcept {
+    return static_cast<const volatile std::uint32_t&>(alive_.mark_);
+  }
+  void take(Addable& other) {
+    const std::uint32_t taken = other.mark();
+    if (taken != Alive::alive && taken != added) fail_destroyed();
+    other.forget();
+    alive_.mark_ = taken;
+  }
+
+  Alive alive_{};
 };
 
 }  // namespace tfpp::detail

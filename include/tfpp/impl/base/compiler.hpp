@@ -152,6 +152,15 @@
   template <class = void>         \
   TFPP_UNAVAILABLE(remedy)        \
   __VA_ARGS__
+/// These enclose a declaration as `TFPP_MISTAKE` does, without g++'s notes about the macro.
+#define TFPP_REMEDY(text) TFPP_UNAVAILABLE(text)
+#define TFPP_REFUSED TFPP_OR_DELETED
+/// Replaces `TFPP_REMEDY` on the overload that takes every wrong call of a setter. Unlike
+/// `unavailable`, this attribute stops clang before it complains about the ellipsis.
+#define TFPP_USAGE(text)              \
+  TFPP_SAVE_WARNINGS                  \
+  TFPP_IGNORE_WARNING("-Wgcc-compat") \
+  __attribute__((diagnose_if(true, text, "error"))) TFPP_RESTORE_WARNINGS
 /// Whether the error for a deleted function shows its template arguments.
 #define TFPP_SHOWS_DELETED false
 #else
@@ -160,7 +169,16 @@
 #define TFPP_MISTAKE(remedy, ...)                                    \
   template <::tfpp::detail::Remedy = ::tfpp::detail::Remedy{remedy}> \
   __VA_ARGS__ = delete
+#define TFPP_REMEDY(text) template <::tfpp::detail::Remedy = ::tfpp::detail::Remedy{text}>
+#define TFPP_REFUSED = delete
+#define TFPP_USAGE TFPP_REMEDY
 #endif
+
+/// Starts the twin of a setter, which returns a temporary by value. Inlining it would slow down the
+/// compiler.
+#define TFPP_BY_VALUE [[nodiscard]] TFPP_NOINLINE
+/// The last parameter of such a twin, which is the caller's line.
+#define TFPP_WHERE std::source_location where = std::source_location::current()
 
 /// Whether a `consteval` call in a member's default initializer is evaluated again at each use.
 #ifdef __clang__

@@ -31,14 +31,29 @@ TFPP_INLINE const FolderContent& FolderBuilder::content() const {
 }
 
 TFPP_INLINE FolderContent& FolderBuilder::content() {
-  alive_.check();
+  check_changeable();
   return content_.ensure<FolderContent>();
+}
+
+TFPP_INLINE void FolderBuilder::mark_added() {
+  for (auto& entry : content_.ensure<FolderContent>().documents) note_added(entry.second, {});
+  alive_.note_added();
+}
+
+TFPP_INLINE void FolderBuilder::check_changeable() const {
+  if (alive_.is_changeable()) return;
+  fail({"the directory ", path(), " (", to_text(content().where),
+        "): it has already been added to a project, so the change would be lost; make the change "
+        "before you call Project::add, or call for_each on the project; to reuse it, change a "
+        "copy, as in `auto copy = root;`"});
 }
 
 TFPP_INLINE const std::string& FolderBuilder::path() const noexcept { return content().path; }
 
 TFPP_INLINE Document& FolderBuilder::document(std::string_view name) {
-  if (find_document(content(), name) != nullptr) return content().documents.find(name)->second;
+  // The documents of a folder that has been added can still be read.
+  if (find_document(std::as_const(*this).content(), name) != nullptr)
+    return content_.ensure<FolderContent>().documents.find(name)->second;
   return insert(name, DocumentAccess::make(file_kind(name)));
 }
 
@@ -105,13 +120,13 @@ TFPP_INLINE Document& FolderBuilder::insert(std::string_view name, Document adde
 
 }  // namespace detail
 
-TFPP_INLINE Root& Root::partial_backend() TFPP_LIFETIMEBOUND {
+TFPP_INLINE Root& Root::partial_backend() & TFPP_LIFETIMEBOUND {
   own_content().has_partial_backend = true;
   return *this;
 }
 
-TFPP_INLINE Root& Root::test(std::string_view name, TestFile tests) TFPP_LIFETIMEBOUND {
-  return file(detail::joined({"tests/", name, file_suffix_of_tests}), std::move(tests));
+TFPP_INLINE Root& Root::test(std::string_view name, const TestFile& tests) & TFPP_LIFETIMEBOUND {
+  return file(detail::joined({"tests/", name, file_suffix_of_tests}), tests);
 }
 
 TFPP_INLINE Expr Root::read(const Root& other, const std::source_location& where) {

@@ -33,18 +33,18 @@ TFPP_INLINE Project& Project::operator=(Project&& other) noexcept = default;
 TFPP_INLINE Project::~Project() = default;
 
 TFPP_INLINE Project& Project::file(std::string_view path,
-                                   std::string_view text) TFPP_LIFETIMEBOUND {
+                                   std::string_view text) & TFPP_LIFETIMEBOUND {
   own_.file(path, text);
   return *this;
 }
 
 TFPP_INLINE Project& Project::copy(std::string_view path,
-                                   const PathText& source) TFPP_LIFETIMEBOUND {
+                                   const PathText& source) & TFPP_LIFETIMEBOUND {
   own_.copy(path, source);
   return *this;
 }
 
-TFPP_INLINE Project& Project::saved_in(const PathText& folder) TFPP_LIFETIMEBOUND {
+TFPP_INLINE Project& Project::saved_in(const PathText& folder) & TFPP_LIFETIMEBOUND {
   if (folder.empty()) throw Error("saved_in needs a directory; write \".\" for the current one");
   own_.own_content().saved_in = folder;
   for (Root& root : roots_) locate(root.own_content());
@@ -52,13 +52,13 @@ TFPP_INLINE Project& Project::saved_in(const PathText& folder) TFPP_LIFETIMEBOUN
   return *this;
 }
 
-TFPP_INLINE Project& Project::laid_over(const PathText& folder) TFPP_LIFETIMEBOUND {
+TFPP_INLINE Project& Project::laid_over(const PathText& folder) & TFPP_LIFETIMEBOUND {
   if (folder.empty()) throw Error("laid_over needs a directory; write \".\" for the current one");
   own_.own_content().is_laid_over = true;
   return saved_in(folder);
 }
 
-TFPP_INLINE Project& Project::hand_back(std::string_view path) TFPP_LIFETIMEBOUND {
+TFPP_INLINE Project& Project::hand_back(std::string_view path) & TFPP_LIFETIMEBOUND {
   own_.own_content().handed_back.insert(path == "." ? "." : detail::checked_path(path));
   for (Root& root : roots_) locate(root.own_content());
   for (LocalModule& module : modules_) locate(module.own_content());
@@ -72,7 +72,7 @@ TFPP_INLINE void Project::locate(detail::FolderContent& folder) const {
 }
 
 TFPP_INLINE Project& Project::move_scope(std::string_view from, std::string_view to,
-                                         const std::source_location& where) TFPP_LIFETIMEBOUND {
+                                         const std::source_location& where) & TFPP_LIFETIMEBOUND {
   if (!detail::text::is_identifier(from) || !detail::text::is_identifier(to) || from == to) {
     detail::fail({"cannot move the scope \"", from, "\" to \"", to,
                   "\": expected two different names, as Scope takes them"});

@@ -24,29 +24,46 @@ struct AssumeRole : tf::NestedObject<AssumeRole<Lazy>> {
   };
 
   /// The external ID that the role's trust policy expects.
-  AssumeRole& external_id(tf::Argument<names::external_id, tf::String> value) TFPP_LIFETIMEBOUND {
+  AssumeRole& external_id(tf::Argument<names::external_id, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] AssumeRole external_id(tf::Argument<names::external_id, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// A JSON policy that narrows what the session may do.
-  AssumeRole& policy(tf::Argument<names::policy, tf::String> value) TFPP_LIFETIMEBOUND {
+  AssumeRole& policy(tf::Argument<names::policy, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] AssumeRole policy(tf::Argument<names::policy, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// The role's ARN, needed unless the environment supplies it.
-  AssumeRole& role_arn(tf::Argument<names::role_arn, tf::String> value) TFPP_LIFETIMEBOUND {
+  AssumeRole& role_arn(tf::Argument<names::role_arn, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] AssumeRole role_arn(tf::Argument<names::role_arn, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// How many seconds the session lasts, up to 43200.
   AssumeRole& session_duration(
-      tf::Argument<names::session_duration, tf::Number> value) TFPP_LIFETIMEBOUND {
+      tf::Argument<names::session_duration, tf::Number> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] AssumeRole session_duration(
+      tf::Argument<names::session_duration, tf::Number> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// A name for the session, needed unless the environment supplies it.
-  AssumeRole& session_name(tf::Argument<names::session_name, tf::String> value) TFPP_LIFETIMEBOUND {
+  AssumeRole& session_name(
+      tf::Argument<names::session_name, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] AssumeRole session_name(tf::Argument<names::session_name, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 };
 
@@ -76,89 +93,139 @@ struct Cos
   };
 
   /// Connects through the bucket's accelerated global endpoint.
-  Cos& accelerate(tf::Argument<names::accelerate, tf::Bool> value) TFPP_LIFETIMEBOUND {
+  Cos& accelerate(tf::Argument<names::accelerate, tf::Bool> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Cos accelerate(tf::Argument<names::accelerate, tf::Bool> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// Who may read the state object: private or public-read.
-  Cos& acl(tf::Argument<names::acl, tf::String> value) TFPP_LIFETIMEBOUND {
+  Cos& acl(tf::Argument<names::acl, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Cos acl(tf::Argument<names::acl, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// A single CAM role to assume for access to the state.
   Cos& assume_role(
-      tf::Argument<names::assume_role, tf::Set<tf::Object<AssumeRole>>> value) TFPP_LIFETIMEBOUND {
+      tf::Argument<names::assume_role, tf::Set<tf::Object<AssumeRole>>> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Cos assume_role(
+      tf::Argument<names::assume_role, tf::Set<tf::Object<AssumeRole>>> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// The name of the bucket.
   /// Required.
-  Cos& bucket(tf::Argument<names::bucket, tf::String> value) TFPP_LIFETIMEBOUND {
+  Cos& bucket(tf::Argument<names::bucket, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Cos bucket(tf::Argument<names::bucket, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// The role of this CVM instance to get credentials from.
-  Cos& cam_role_name(tf::Argument<names::cam_role_name, tf::String> value) TFPP_LIFETIMEBOUND {
+  Cos& cam_role_name(tf::Argument<names::cam_role_name, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Cos cam_role_name(tf::Argument<names::cam_role_name, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// The domain to call in place of tencentcloudapi.com.
-  Cos& domain(tf::Argument<names::domain, tf::String> value) TFPP_LIFETIMEBOUND {
+  Cos& domain(tf::Argument<names::domain, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Cos domain(tf::Argument<names::domain, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// Has the server encrypt the stored state.
-  Cos& encrypt(tf::Argument<names::encrypt, tf::Bool> value) TFPP_LIFETIMEBOUND {
+  Cos& encrypt(tf::Argument<names::encrypt, tf::Bool> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Cos encrypt(tf::Argument<names::encrypt, tf::Bool> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// Overrides the URL of COS.
-  Cos& endpoint(tf::Argument<names::endpoint, tf::String> value) TFPP_LIFETIMEBOUND {
+  Cos& endpoint(tf::Argument<names::endpoint, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Cos endpoint(tf::Argument<names::endpoint, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// The name of the state object, terraform.tfstate by default.
-  Cos& key(tf::Argument<names::key, tf::String> value) TFPP_LIFETIMEBOUND {
+  Cos& key(tf::Argument<names::key, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Cos key(tf::Argument<names::key, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// The folder in the bucket that holds the states.
-  Cos& prefix(tf::Argument<names::prefix, tf::String> value) TFPP_LIFETIMEBOUND {
+  Cos& prefix(tf::Argument<names::prefix, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Cos prefix(tf::Argument<names::prefix, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// The profile to read from the credentials files.
-  Cos& profile(tf::Argument<names::profile, tf::String> value) TFPP_LIFETIMEBOUND {
+  Cos& profile(tf::Argument<names::profile, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Cos profile(tf::Argument<names::profile, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// The region the bucket is in, needed unless TENCENTCLOUD_REGION is set.
-  Cos& region(tf::Argument<names::region, tf::String> value) TFPP_LIFETIMEBOUND {
+  Cos& region(tf::Argument<names::region, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Cos region(tf::Argument<names::region, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// The ID of the API key to sign in with.
   /// Sensitive: Terraform hides the value in its output.
-  Cos& secret_id(tf::Argument<names::secret_id, tf::String> value) TFPP_LIFETIMEBOUND {
+  Cos& secret_id(tf::Argument<names::secret_id, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Cos secret_id(tf::Argument<names::secret_id, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// The secret half of the API key.
   /// Sensitive: Terraform hides the value in its output.
-  Cos& secret_key(tf::Argument<names::secret_key, tf::String> value) TFPP_LIFETIMEBOUND {
+  Cos& secret_key(tf::Argument<names::secret_key, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Cos secret_key(tf::Argument<names::secret_key, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// The session token that comes with temporary credentials.
   /// Sensitive: Terraform hides the value in its output.
-  Cos& security_token(tf::Argument<names::security_token, tf::String> value) TFPP_LIFETIMEBOUND {
+  Cos& security_token(tf::Argument<names::security_token, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Cos security_token(tf::Argument<names::security_token, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// Where the credentials files are, ~/.tccli by default.
   Cos& shared_credentials_dir(
-      tf::Argument<names::shared_credentials_dir, tf::String> value) TFPP_LIFETIMEBOUND {
+      tf::Argument<names::shared_credentials_dir, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Cos shared_credentials_dir(
+      tf::Argument<names::shared_credentials_dir, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 };
 

@@ -29,60 +29,95 @@ struct Gcs
 
   /// An OAuth 2.0 token to sign in with.
   /// Sensitive: Terraform hides the value in its output.
-  Gcs& access_token(tf::Argument<names::access_token, tf::String> value) TFPP_LIFETIMEBOUND {
+  Gcs& access_token(tf::Argument<names::access_token, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Gcs access_token(tf::Argument<names::access_token, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// The name of the bucket.
   /// Required.
-  Gcs& bucket(tf::Argument<names::bucket, tf::String> value) TFPP_LIFETIMEBOUND {
+  Gcs& bucket(tf::Argument<names::bucket, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Gcs bucket(tf::Argument<names::bucket, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// A service account key, as JSON text or the path of a file.
   /// Sensitive: Terraform hides the value in its output.
-  Gcs& credentials(tf::Argument<names::credentials, tf::String> value) TFPP_LIFETIMEBOUND {
+  Gcs& credentials(tf::Argument<names::credentials, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Gcs credentials(tf::Argument<names::credentials, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// Your own 32-byte key, in Base64, that the server encrypts the state with.
   /// Sensitive: Terraform hides the value in its output.
-  Gcs& encryption_key(tf::Argument<names::encryption_key, tf::String> value) TFPP_LIFETIMEBOUND {
+  Gcs& encryption_key(tf::Argument<names::encryption_key, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Gcs encryption_key(tf::Argument<names::encryption_key, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// The service account to act as.
   Gcs& impersonate_service_account(
-      tf::Argument<names::impersonate_service_account, tf::String> value) TFPP_LIFETIMEBOUND {
+      tf::Argument<names::impersonate_service_account, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Gcs impersonate_service_account(
+      tf::Argument<names::impersonate_service_account, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// The service accounts to go through to reach the one to act as.
   Gcs& impersonate_service_account_delegates(
-      tf::Argument<names::impersonate_service_account_delegates, tf::List<tf::String>> value) TFPP_LIFETIMEBOUND {
+      tf::Argument<names::impersonate_service_account_delegates, tf::List<tf::String>> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Gcs impersonate_service_account_delegates(
+      tf::Argument<names::impersonate_service_account_delegates, tf::List<tf::String>> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// The full name of the Cloud KMS key that encrypts the state.
   Gcs& kms_encryption_key(
-      tf::Argument<names::kms_encryption_key, tf::String> value) TFPP_LIFETIMEBOUND {
+      tf::Argument<names::kms_encryption_key, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Gcs kms_encryption_key(
+      tf::Argument<names::kms_encryption_key, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// The folder in the bucket that holds the states.
-  Gcs& prefix(tf::Argument<names::prefix, tf::String> value) TFPP_LIFETIMEBOUND {
+  Gcs& prefix(tf::Argument<names::prefix, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Gcs prefix(tf::Argument<names::prefix, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// Overrides the URL of Cloud Storage.
   Gcs& storage_custom_endpoint(
-      tf::Argument<names::storage_custom_endpoint, tf::String> value) TFPP_LIFETIMEBOUND {
+      tf::Argument<names::storage_custom_endpoint, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Gcs storage_custom_endpoint(
+      tf::Argument<names::storage_custom_endpoint, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// The domain to call in place of googleapis.com. Only in OpenTofu.
-  Gcs& universe_domain(tf::Argument<names::universe_domain, tf::String> value) TFPP_LIFETIMEBOUND {
+  Gcs& universe_domain(
+      tf::Argument<names::universe_domain, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Gcs universe_domain(tf::Argument<names::universe_domain, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 };
 

@@ -20,13 +20,19 @@ struct Local
   };
 
   /// The path of the default workspace's state file.
-  Local& path(tf::Argument<names::path, tf::String> value) TFPP_LIFETIMEBOUND {
+  Local& path(tf::Argument<names::path, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Local path(tf::Argument<names::path, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// The directory that holds the states of workspaces other than the default.
-  Local& workspace_dir(tf::Argument<names::workspace_dir, tf::String> value) TFPP_LIFETIMEBOUND {
+  Local& workspace_dir(tf::Argument<names::workspace_dir, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Local workspace_dir(tf::Argument<names::workspace_dir, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 };
 

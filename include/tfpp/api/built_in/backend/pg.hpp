@@ -26,41 +26,65 @@ struct Pg
 
   /// How to reach the database, such as postgres://user@host/name.
   /// Sensitive: Terraform hides the value in its output.
-  Pg& conn_str(tf::Argument<names::conn_str, tf::String> value) TFPP_LIFETIMEBOUND {
+  Pg& conn_str(tf::Argument<names::conn_str, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Pg conn_str(tf::Argument<names::conn_str, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// The name of the table's index. Only in OpenTofu.
-  Pg& index_name(tf::Argument<names::index_name, tf::String> value) TFPP_LIFETIMEBOUND {
+  Pg& index_name(tf::Argument<names::index_name, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Pg index_name(tf::Argument<names::index_name, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// The schema that holds the table of states.
-  Pg& schema_name(tf::Argument<names::schema_name, tf::String> value) TFPP_LIFETIMEBOUND {
+  Pg& schema_name(tf::Argument<names::schema_name, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Pg schema_name(tf::Argument<names::schema_name, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// Assumes that the index already exists.
   Pg& skip_index_creation(
-      tf::Argument<names::skip_index_creation, tf::Bool> value) TFPP_LIFETIMEBOUND {
+      tf::Argument<names::skip_index_creation, tf::Bool> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Pg skip_index_creation(
+      tf::Argument<names::skip_index_creation, tf::Bool> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// Assumes that the schema already exists.
   Pg& skip_schema_creation(
-      tf::Argument<names::skip_schema_creation, tf::Bool> value) TFPP_LIFETIMEBOUND {
+      tf::Argument<names::skip_schema_creation, tf::Bool> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Pg skip_schema_creation(
+      tf::Argument<names::skip_schema_creation, tf::Bool> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// Assumes that the table already exists.
   Pg& skip_table_creation(
-      tf::Argument<names::skip_table_creation, tf::Bool> value) TFPP_LIFETIMEBOUND {
+      tf::Argument<names::skip_table_creation, tf::Bool> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Pg skip_table_creation(
+      tf::Argument<names::skip_table_creation, tf::Bool> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// The table that holds the states. Only in OpenTofu.
-  Pg& table_name(tf::Argument<names::table_name, tf::String> value) TFPP_LIFETIMEBOUND {
+  Pg& table_name(tf::Argument<names::table_name, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Pg table_name(tf::Argument<names::table_name, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 };
 

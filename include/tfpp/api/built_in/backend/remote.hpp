@@ -21,13 +21,19 @@ struct Workspaces : tf::NestedObject<Workspaces<Lazy>> {
   };
 
   /// The name of the one remote workspace to use.
-  Workspaces& name(tf::Argument<names::name, tf::String> value) TFPP_LIFETIMEBOUND {
+  Workspaces& name(tf::Argument<names::name, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Workspaces name(tf::Argument<names::name, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// Selects all remote workspaces whose names start with this text.
-  Workspaces& prefix(tf::Argument<names::prefix, tf::String> value) TFPP_LIFETIMEBOUND {
+  Workspaces& prefix(tf::Argument<names::prefix, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Workspaces prefix(tf::Argument<names::prefix, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 };
 
@@ -45,26 +51,39 @@ struct Remote
   };
 
   /// The server to connect to, app.terraform.io by default.
-  Remote& hostname(tf::Argument<names::hostname, tf::String> value) TFPP_LIFETIMEBOUND {
+  Remote& hostname(tf::Argument<names::hostname, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Remote hostname(tf::Argument<names::hostname, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// The organization that owns the workspaces.
   /// Required.
-  Remote& organization(tf::Argument<names::organization, tf::String> value) TFPP_LIFETIMEBOUND {
+  Remote& organization(tf::Argument<names::organization, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Remote organization(tf::Argument<names::organization, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// The API token to sign in with.
   /// Sensitive: Terraform hides the value in its output.
-  Remote& token(tf::Argument<names::token, tf::String> value) TFPP_LIFETIMEBOUND {
+  Remote& token(tf::Argument<names::token, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Remote token(tf::Argument<names::token, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// Selects the remote workspaces, by name or by prefix.
   Remote& workspaces(
-      tf::Argument<names::workspaces, tf::Object<Workspaces>> value) TFPP_LIFETIMEBOUND {
+      tf::Argument<names::workspaces, tf::Object<Workspaces>> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Remote workspaces(
+      tf::Argument<names::workspaces, tf::Object<Workspaces>> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 };
 

@@ -63,26 +63,39 @@ struct RemoteState
 
   /// Required.
   RemoteState& backend(
-      tf::Argument<names::backend, tf::String, tf::required> value) TFPP_LIFETIMEBOUND {
+      tf::Argument<names::backend, tf::String, tf::required> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] RemoteState backend(
+      tf::Argument<names::backend, tf::String, tf::required> value) && {
+    return ::std::move(tf::store(*this, value));
   }
   using Base::backend;
 
-  RemoteState& config(tf::Argument<names::config, tf::Any> value) TFPP_LIFETIMEBOUND {
+  RemoteState& config(tf::Argument<names::config, tf::Any> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] RemoteState config(tf::Argument<names::config, tf::Any> value) && {
+    return ::std::move(tf::store(*this, value));
   }
   using Base::config;
 
-  RemoteState& defaults(tf::Argument<names::defaults, tf::Any> value) TFPP_LIFETIMEBOUND {
+  RemoteState& defaults(tf::Argument<names::defaults, tf::Any> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] RemoteState defaults(tf::Argument<names::defaults, tf::Any> value) && {
+    return ::std::move(tf::store(*this, value));
   }
   using Base::defaults;
 
   RemoteState& outputs(tf::ReadOnly<names::outputs>) const;
   using Base::outputs;
 
-  RemoteState& workspace(tf::Argument<names::workspace, tf::String> value) TFPP_LIFETIMEBOUND {
+  RemoteState& workspace(tf::Argument<names::workspace, tf::String> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] RemoteState workspace(tf::Argument<names::workspace, tf::String> value) && {
+    return ::std::move(tf::store(*this, value));
   }
   using Base::workspace;
 };

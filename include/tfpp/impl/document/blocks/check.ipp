@@ -9,7 +9,7 @@
 namespace tfpp {
 
 TFPP_INLINE Check& Check::assert_(const ValueView& condition, const ValueView& error_message,
-                                  const std::source_location& where) TFPP_LIFETIMEBOUND {
+                                  const std::source_location& where) & TFPP_LIFETIMEBOUND {
   add_block("assert", {}, {{"condition", condition}, {"error_message", error_message}}, where);
   return *this;
 }

@@ -9,20 +9,20 @@
 
 namespace tfpp {
 
-TFPP_INLINE EncryptionTarget& EncryptionTarget::enforced(bool on) TFPP_LIFETIMEBOUND {
+TFPP_INLINE EncryptionTarget& EncryptionTarget::enforced(bool on) & TFPP_LIFETIMEBOUND {
   body_.set("enforced", on);
   return *this;
 }
 
 TFPP_INLINE EncryptionTarget& EncryptionTarget::fallback(
-    const EncryptionTarget& other, const std::source_location& where) TFPP_LIFETIMEBOUND {
+    const EncryptionTarget& other, const std::source_location& where) & TFPP_LIFETIMEBOUND {
   body_.block("fallback", other.body(), where);
   return *this;
 }
 
 TFPP_INLINE Encryption& Encryption::remote_states(
     const EncryptionTarget& defaults, std::initializer_list<NamedEncryptionTarget> others,
-    const std::source_location& where) TFPP_LIFETIMEBOUND {
+    const std::source_location& where) & TFPP_LIFETIMEBOUND {
   Body body;
   body.block("default", defaults.body(), where);
   for (const NamedEncryptionTarget& other : others)

@@ -10,7 +10,7 @@
 namespace tfpp {
 
 TFPP_INLINE Language& Language::compatible_with(
-    std::string_view opentofu_versions, const std::source_location& where) TFPP_LIFETIMEBOUND {
+    std::string_view opentofu_versions, const std::source_location& where) & TFPP_LIFETIMEBOUND {
   add_block("compatible_with", {}, {{"opentofu", opentofu_versions}}, where);
   return *this;
 }

@@ -12,19 +12,19 @@
 
 namespace tfpp {
 
-TFPP_INLINE ActionTrigger& ActionTrigger::on_failure(ActionFailure reaction) TFPP_LIFETIMEBOUND {
+TFPP_INLINE ActionTrigger& ActionTrigger::on_failure(ActionFailure reaction) & TFPP_LIFETIMEBOUND {
   constexpr std::string_view names[] = {"halt", "taint", "continue"};
   return set("on_failure", names[static_cast<std::size_t>(reaction)], detail::no_location);
 }
 
 TFPP_INLINE Lifecycle& Lifecycle::ignore_changes(std::initializer_list<ValueView> attributes,
-                                                 std::source_location where) TFPP_LIFETIMEBOUND {
+                                                 std::source_location where) & TFPP_LIFETIMEBOUND {
   return detail::with_collection(*this, "ignore_changes", detail::Elements{attributes}, where);
 }
 
 TFPP_INLINE Lifecycle& Lifecycle::postcondition(
     const ValueView& condition, const ValueView& error_message,
-    const std::source_location& where) TFPP_LIFETIMEBOUND {
+    const std::source_location& where) & TFPP_LIFETIMEBOUND {
   add_block("postcondition", {}, {{"condition", condition}, {"error_message", error_message}},
             where);
   return *this;

@@ -17,7 +17,7 @@ TFPP_INLINE Variables::Variables(std::initializer_list<MemberView> values,
 }
 
 TFPP_INLINE Run& Run::module(std::string_view source, std::string_view constraint,
-                             const std::source_location& where) TFPP_LIFETIMEBOUND {
+                             const std::source_location& where) & TFPP_LIFETIMEBOUND {
   Body body;
   body.set("source", source);
   if (!constraint.empty()) body.set("version", constraint);

@@ -11,7 +11,7 @@ namespace tfpp {
 
 TFPP_INLINE Terraform& Terraform::required_provider(
     std::string_view local_name, const RequiredProvider& requirement,
-    const std::source_location& where) TFPP_LIFETIMEBOUND {
+    const std::source_location& where) & TFPP_LIFETIMEBOUND {
   if (!requirement.source.empty() && !detail::text::may_be_provider_source(requirement.source)) {
     detail::fail({"required provider \"", local_name, "\" (", detail::to_text(where), "): \"",
                   requirement.source,
@@ -31,7 +31,7 @@ TFPP_INLINE Terraform& Terraform::required_provider(
 
 TFPP_INLINE Terraform& Terraform::configuration_aliases(
     std::string_view local_name, const ValueView& aliases,
-    const std::source_location& where) TFPP_LIFETIMEBOUND {
+    const std::source_location& where) & TFPP_LIFETIMEBOUND {
   edit_block("required_providers", where, [&](BodyStore& body) {
     detail::set_entry(body, local_name, "configuration_aliases", aliases);
   });

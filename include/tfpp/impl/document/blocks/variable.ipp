@@ -8,7 +8,7 @@
 
 namespace tfpp {
 
-TFPP_INLINE Variable& Variable::default_(const LiteralView& value) TFPP_LIFETIMEBOUND {
+TFPP_INLINE Variable& Variable::default_(const LiteralView& value) & TFPP_LIFETIMEBOUND {
   if (!value.is_absent()) return set("default", Literal(value), detail::no_location);
   BodyStore::erase("default");
   return *this;
@@ -16,7 +16,7 @@ TFPP_INLINE Variable& Variable::default_(const LiteralView& value) TFPP_LIFETIME
 
 TFPP_INLINE Variable& Variable::validation(const ValueView& condition,
                                            const ValueView& error_message,
-                                           const std::source_location& where) TFPP_LIFETIMEBOUND {
+                                           const std::source_location& where) & TFPP_LIFETIMEBOUND {
   add_block("validation", {}, {{"condition", condition}, {"error_message", error_message}}, where);
   return *this;
 }

@@ -28,7 +28,7 @@ inline bool strips_neighbors(std::string_view text) noexcept {
 
 }  // namespace detail
 
-TFPP_INLINE Template& Template::literal(std::string_view text) TFPP_LIFETIMEBOUND {
+TFPP_INLINE Template& Template::literal(std::string_view text) & TFPP_LIFETIMEBOUND {
   alive_.check();
   const std::uint8_t needs = detail::text::scan(text);
   for (std::size_t at = detail::text::find_bare_return(text); at != std::string_view::npos;
@@ -42,13 +42,13 @@ TFPP_INLINE Template& Template::literal(std::string_view text) TFPP_LIFETIMEBOUN
   return *this;
 }
 
-TFPP_INLINE Template& Template::plain(std::string_view text) TFPP_LIFETIMEBOUND {
+TFPP_INLINE Template& Template::plain(std::string_view text) & TFPP_LIFETIMEBOUND {
   alive_.check();
   text_ += text;
   return *this;
 }
 
-TFPP_INLINE Template& Template::interpolate(const ValueView& value) TFPP_LIFETIMEBOUND {
+TFPP_INLINE Template& Template::interpolate(const ValueView& value) & TFPP_LIFETIMEBOUND {
   alive_.check();
   Inserter inserter(*this);
   if (const unsigned long long* number = value.as_natural()) {

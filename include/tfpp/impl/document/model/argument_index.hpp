@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/compiler.hpp>
+#include <tfpp/impl/base/opaque.hpp>
 #include <tfpp/impl/document/tape/offset_index.hpp>
 #include <tfpp/impl/document/tape/tape.hpp>
 
@@ -38,18 +39,21 @@ class ArgumentIndex {
                                                const text::KeyText& name) const {
     if (count_ <= linear_search_limit) return find_argument(tape.items(items), name);
     const std::uint32_t number = number_of(tape, name);
-    return number == OffsetIndex::none ? ArgumentRef() : tape.cursor<ArgumentRef>(offsets_[number]);
+    return number == OffsetIndex::none ? ArgumentRef()
+                                       : tape.cursor<ArgumentRef>(table()->offsets[number]);
   }
 
   /// Returns the offset of an argument shortly before the one called `name`, or else `items`.
   [[nodiscard]] std::size_t offset_before(const Tape& tape, std::size_t items,
                                           std::string_view name) const {
     const std::uint32_t number = number_of(tape, text::KeyText::from_text(name));
-    return number == OffsetIndex::none || number == 0 ? items : offsets_[number - 1];
+    return number == OffsetIndex::none || number == 0 ? items : table()->offsets[number - 1];
   }
 
   /// Returns false if all names are known to be distinct.
-  [[nodiscard]] bool may_have_namesakes() const noexcept { return index_.size() != count_; }
+  [[nodiscard]] bool may_have_namesakes() const noexcept {
+    return (table_.empty() ? 0 : table()->index.size()) != count_;
+  }
 
   /// Records the argument at offset `at`. Arguments must be recorded in tape order.
   void add(const Tape& tape, std::size_t items, const text::KeyText& name, std::size_t at) {
@@ -80,13 +84,18 @@ class ArgumentIndex {
     return (blocks_ >> (name.hash() & 63U) & 1U) != 0;
   }
 
+  /// Empties an index that was moved from. Its filters may keep their false positives.
+  void restart() noexcept { count_ = 0; }
+
   /// Records that an argument is about to be removed.
   void remove() noexcept { --count_; }
 
   /// Reindexes the arguments up to and including offset `last`. Call this after items have moved.
   void rebuild(const Tape& tape, std::size_t items, std::size_t last = SIZE_MAX) {
-    index_.clear();
-    offsets_.clear();
+    if (!table_.empty()) {
+      table_.ensure<Table>().index.clear();
+      table_.ensure<Table>().offsets.clear();
+    }
     if (count_ <= linear_search_limit) return;
     for (const ArgumentRef argument : tape.items(items).arguments()) {
       const std::size_t at = tape.offset_of(argument);
@@ -97,24 +106,36 @@ class ArgumentIndex {
   /// Records that the items from the offset `end` on have moved by `distance`, modulo 2^32. The
   /// last argument before them is now at the offset `argument`.
   void shift(std::size_t end, std::uint32_t distance, std::size_t argument) noexcept {
-    std::uint32_t* const first = offsets_.begin();
-    std::uint32_t* next = offsets_.end();
+    if (table_.empty()) return;
+    PlainArray<std::uint32_t>& offsets = table_.ensure<Table>().offsets;
+    std::uint32_t* const first = offsets.begin();
+    std::uint32_t* next = offsets.end();
     if (first == next) return;
     while (*--next >= end) *next += distance;
     *next = static_cast<std::uint32_t>(argument);
   }
 
  private:
+  /// For a large body: the number of the first argument of each name, and the offsets by number.
+  struct Table {
+    OffsetIndex index{};
+    PlainArray<std::uint32_t> offsets{};
+  };
+
+  [[nodiscard]] const Table* table() const noexcept { return table_.get<Table>(); }
+
   [[nodiscard]] std::uint32_t number_of(const Tape& tape, const text::KeyText& name) const {
-    return index_.find(name.hash(), [&](std::uint32_t number) {
-      return tape.cursor<ArgumentRef>(offsets_[number]).name() == name.view();
+    if (table_.empty()) return OffsetIndex::none;
+    return table()->index.find(name.hash(), [&](std::uint32_t number) {
+      return tape.cursor<ArgumentRef>(table()->offsets[number]).name() == name.view();
     });
   }
 
   void insert(const Tape& tape, const text::KeyText& name, std::size_t at) {
+    Table& own = table_.ensure<Table>();
     if (number_of(tape, name) == OffsetIndex::none)
-      index_.insert(name.hash(), node_size(offsets_.size()));
-    offsets_.push_back(node_size(at));
+      own.index.insert(name.hash(), node_size(own.offsets.size()));
+    own.offsets.push_back(node_size(at));
   }
 
   /// Bodies with more arguments than this get a hash table.
@@ -132,9 +153,8 @@ class ArgumentIndex {
   /// The same kind of filter for nested block types.
   std::uint64_t blocks_ = 0;
   std::uint32_t count_ = 0;
-  /// For a large body: the number of the first argument of each name, and the offsets by number.
-  OffsetIndex index_{};
-  PlainArray<std::uint32_t> offsets_{};
+  /// The `Table` is behind a pointer, because a chain on a temporary moves its body at each setter.
+  Opaque table_{};
 };
 
 }  // namespace tfpp::detail

@@ -115,7 +115,7 @@ TFPP_INLINE bool OpenIterator::shadows(std::string_view name) noexcept {
 }  // namespace detail
 
 TFPP_INLINE Dynamic& Dynamic::set(const Name& name, const ValueView& value,
-                                  std::source_location where) TFPP_LIFETIMEBOUND {
+                                  std::source_location where) & TFPP_LIFETIMEBOUND {
   if (name.view() == "iterator") check_iterator(value);
   return FluentBody::set(name, value, where);
 }
@@ -130,8 +130,8 @@ TFPP_INLINE void Dynamic::fill_content(const std::source_location& where,
     open.check_added(*this, detail::store_of(Body()).items(), detail::store_of(body).items());
     if (name != detail::iterator_of(node()))
       throw Error("the iterator was changed inside content(); call iterator() before content()");
-    block(detail::text::KeyText::from_marked_identifier(detail::linked_content_row().name), body,
-          where);
+    block(detail::text::KeyText::from_marked_identifier(detail::linked_content_row().name),
+          std::as_const(body), where);
   });
 }
 

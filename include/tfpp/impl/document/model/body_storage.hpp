@@ -109,7 +109,8 @@ class BodyStorage {
     if (code != nullptr) comment_code_ = code;
   }
 
-  /// Makes every later change fail, by a row that allows nothing.
+  /// Call this after moving from it. A plain body is then empty. A block gets a row that allows
+  /// nothing, so that every later change fails.
   void mark_moved_from() noexcept;
   [[nodiscard]] bool is_moved_from() const noexcept;
 

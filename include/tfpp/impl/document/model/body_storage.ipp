@@ -147,7 +147,15 @@ TFPP_NOINLINE TFPP_INLINE void BodyStorage::relink() {
   note_size();
 }
 
-TFPP_INLINE void BodyStorage::mark_moved_from() noexcept { row_ = &grammar::moved_from_row; }
+TFPP_INLINE void BodyStorage::mark_moved_from() noexcept {
+  row_ = items_ != 0 ? &grammar::moved_from_row : &grammar::unplaced_body;
+  comment_code_ = nullptr;
+  items_ = 0;
+  last_block_ = none;
+  depth_ = 0;
+  generates_ = needs_validation_ = false;
+  arguments_.restart();
+}
 
 TFPP_INLINE bool BodyStorage::is_moved_from() const noexcept {
   return row() == grammar::moved_from_row;

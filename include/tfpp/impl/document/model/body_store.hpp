@@ -6,6 +6,7 @@
 #include <tfpp/impl/base/alive.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/base/included.hpp>
+#include <tfpp/impl/document/model/addition.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/impl/document/model/body_storage.hpp>
 #include <tfpp/value.hpp>
@@ -46,7 +47,7 @@ class BodyStore : public ExpressionOperators {
   BodyStore& operator=(BodyStore other) noexcept;
   ~BodyStore();
 
-  void swap(BodyStore& other) noexcept { storage().swap(other.storage()); }
+  void swap(BodyStore& other) noexcept;
 
   BodyStore(const grammar::BlockType& row, const Name& type, Labels labels,
             const std::source_location& where);
@@ -83,6 +84,12 @@ class BodyStore : public ExpressionOperators {
   /// Returns false if there is neither a nested block of this `type` nor any `dynamic` block.
   [[nodiscard]] bool may_have_blocks(std::string_view type) const {
     return storage().generates_blocks() || storage().first_block(type);
+  }
+
+  /// Throws `Error` if this has been added to something else. Every change calls it.
+  TFPP_ACCESSOR void check_changeable() const {
+    if (!alive_.is_changeable()) [[unlikely]]
+      fail_change();
   }
 
   /// Validates and sets an argument. An existing argument keeps its position, and an absent value
@@ -198,8 +205,12 @@ class BodyStore : public ExpressionOperators {
   }
 
  private:
+  friend void note_added(BodyStore& body, const Addition& addition);
+
+  [[noreturn]] void fail_change() const;
+
   TFPP_ACCESSOR BodyStorage& storage() {
-    alive_.check();
+    check_changeable();
     return storage_;
   }
   [[nodiscard]] TFPP_ACCESSOR const BodyStorage& storage() const {
@@ -207,8 +218,10 @@ class BodyStore : public ExpressionOperators {
     return storage_;
   }
 
-  Alive alive_{};
+  Addable alive_{};
   BodyStorage storage_{};
+  /// The `AddedAs` of a plain body that has been added.
+  Opaque added_as_{};
 };
 
 /// Gives access to the members that the block classes hide.

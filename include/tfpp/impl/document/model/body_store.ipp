@@ -16,17 +16,53 @@
 
 namespace tfpp::detail {
 
-TFPP_INLINE BodyStore::BodyStore(const BodyStore& other) = default;
-TFPP_INLINE BodyStore::~BodyStore() = default;
+TFPP_INLINE BodyStore::BodyStore(const BodyStore& other) : storage_(other.storage()) {}
 
-TFPP_INLINE BodyStore::BodyStore(BodyStore&& other) noexcept {
-  swap(other);
-  if (is_block()) other.storage().mark_moved_from();
+// A chain on a temporary calls these two after each setter. Inlining them slows down the compiler.
+// NOLINTNEXTLINE(modernize-use-equals-default): g++ then warns about the attribute.
+TFPP_NOINLINE TFPP_INLINE BodyStore::~BodyStore() {}
+TFPP_NOINLINE TFPP_INLINE BodyStore::BodyStore(BodyStore&& other) noexcept
+    : alive_(static_cast<Addable&&>(other.alive_)),
+      storage_(static_cast<BodyStorage&&>(other.storage_)),
+      added_as_(static_cast<Opaque&&>(other.added_as_)) {
+  other.storage_.mark_moved_from();
 }
 
 TFPP_INLINE BodyStore& BodyStore::operator=(BodyStore other) noexcept {
   swap(other);
   return *this;
+}
+
+TFPP_INLINE void BodyStore::swap(BodyStore& other) noexcept {
+  swap_values(alive_, other.alive_);
+  storage_.swap(other.storage_);
+  swap_values(added_as_, other.added_as_);
+}
+
+/// The nested block that a plain body was added as.
+struct AddedAs {
+  std::string type{};
+  std::source_location where{};
+};
+
+TFPP_INLINE void note_added(BodyStore& body, const Addition& addition) {
+  if (!body.is_block())
+    body.added_as_.ensure<AddedAs>() = {std::string(addition.type), addition.where};
+  body.alive_.note_added();
+}
+
+TFPP_NOINLINE TFPP_COLD TFPP_INLINE void BodyStore::fail_change() const {
+  if (is_block()) {
+    fail({describe(), " (", to_text(where()),
+          "): this block has already been added, so the change would be lost; make the change "
+          "before you add the block, or call edit on the document; to reuse the block, change a "
+          "copy, as in `auto copy = block;`"});
+  }
+  const AddedAs& block = *added_as_.get<AddedAs>();
+  fail({"the body of ", block.type, " (", to_text(block.where),
+        "): this body has already been added, so the change would be lost; make the change before "
+        "you add the body, or call edit_blocks on its owner; to reuse the body, change a copy, as "
+        "in `Body copy = body;`"});
 }
 
 TFPP_INLINE BodyStore::BodyStore(const grammar::BlockType& row, const Name& type, Labels labels,
@@ -232,6 +268,7 @@ TFPP_INLINE void BodyStore::replace_items(Items others) {
 }
 
 TFPP_INLINE void BodyStore::change_or_restore(FunctionRef<void()> change) {
+  check_changeable();
   const TapeShare kept = tape().share();
   const grammar::BlockType& own_row = row();
   const BlockRef head = node();

@@ -46,18 +46,20 @@ TFPP_INLINE Document& Document::operator=(Document&& other) noexcept = default;
 // NOLINTEND(cppcoreguidelines-slicing)
 TFPP_INLINE Document::~Document() = default;
 
-TFPP_INLINE Document& Document::comment(std::string_view text) TFPP_LIFETIMEBOUND {
+TFPP_INLINE Document& Document::comment(std::string_view text) & TFPP_LIFETIMEBOUND {
+  check_changeable();
   header_.comment(text);
   return *this;
 }
 
-TFPP_INLINE Document& Document::comment_value(const LiteralView& value) TFPP_LIFETIMEBOUND {
+TFPP_INLINE Document& Document::comment_value(const LiteralView& value) & TFPP_LIFETIMEBOUND {
+  check_changeable();
   header_.comment_value(value);
   return *this;
 }
 
-TFPP_INLINE Document& Document::comment_here(std::string_view text) TFPP_LIFETIMEBOUND {
-  alive_.check();
+TFPP_INLINE Document& Document::comment_here(std::string_view text) & TFPP_LIFETIMEBOUND {
+  check_changeable();
   if (detail::holds_values(kind_)) {
     header_.comment_at_end(text);
     return *this;
@@ -69,7 +71,7 @@ TFPP_INLINE Document& Document::comment_here(std::string_view text) TFPP_LIFETIM
 }
 
 TFPP_INLINE void Document::add_block(const detail::BodyStore& block) {
-  alive_.check();
+  check_changeable();
   using namespace detail;
   const grammar::BlockType& row = top_level_row(kind_, block);
   if (row == grammar::terraform_block && join_requirements(block)) [[unlikely]]
@@ -108,6 +110,7 @@ TFPP_NOINLINE TFPP_INLINE bool Document::join_requirements(const detail::BodySto
 }
 
 TFPP_INLINE void Document::add_part(const Document& other) {
+  check_changeable();
   if (&other.checked() == &checked()) return add_part(Document(other));
   check_addition(other);
   append(other, [this](const detail::BodyStore& block) {
@@ -163,6 +166,16 @@ TFPP_INLINE void Document::append(const Document& other,
         add_one(BodyStore::copy_of(block_of(other, entry)));
         if (size() > next) origins.copy(entry, next);
       });
+}
+
+TFPP_NOINLINE TFPP_COLD TFPP_INLINE void Document::fail_change() const {
+  using namespace detail;
+  std::string name(file_row(checked().kind_).name);
+  if (!empty()) name += " with " + describe_with_place(block_of(*this, 0));
+  fail({name,
+        ": this document has already been added, or its root or module has, so the change would "
+        "be lost; make the change before you add it; to reuse the document, change a copy, as in "
+        "`auto copy = document;`"});
 }
 
 TFPP_INLINE void Document::fail_collision(const detail::Collision& collision,

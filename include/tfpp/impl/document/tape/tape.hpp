@@ -39,7 +39,10 @@ class Tape {
     allocate(other.size_ + text::scan_padding);
     append(other.data_, other.size_);
   }
-  Tape(Tape&& other) noexcept { swap(other); }
+  Tape(Tape&& other) noexcept : data_(other.data_), size_(other.size_), capacity_(other.capacity_) {
+    other.data_ = nullptr;
+    other.size_ = other.capacity_ = 0;
+  }
   Tape& operator=(Tape other) noexcept {
     swap(other);
     return *this;

@@ -90,7 +90,7 @@ TFPP_INLINE Object::Object(std::initializer_list<MemberView> members) {
 }
 
 TFPP_INLINE Object& Object::set(const BasicKey<true>& key,
-                                const ValueView& value) TFPP_LIFETIMEBOUND {
+                                const ValueView& value) & TFPP_LIFETIMEBOUND {
   using namespace detail;
   alive_.check();
   if (tape_.empty()) *this = Object();  // it was moved from
@@ -126,7 +126,7 @@ TFPP_INLINE Object& Object::set(const BasicKey<true>& key,
 
 namespace detail {
 
-TFPP_INLINE StoredList& StoredList::add(const ValueView& element) TFPP_LIFETIMEBOUND {
+TFPP_INLINE StoredList& StoredList::add(const ValueView& element) & TFPP_LIFETIMEBOUND {
   alive_.check();
   if (tape_.empty()) begin();  // it was moved from
   // The element may refer to this list, which must not move while it is read.

@@ -31,7 +31,7 @@ TFPP_INLINE SchemaItem Schemas::find(SchemaKind kind, std::string_view name) con
   return {};
 }
 
-TFPP_INLINE Schemas& Schemas::add(const ProviderSchema& provider) TFPP_LIFETIMEBOUND {
+TFPP_INLINE Schemas& Schemas::add(const ProviderSchema& provider) & TFPP_LIFETIMEBOUND {
   alive_.check();
   const auto found = providers_.begin() + (position_of(provider.source()) - providers_.cbegin());
   if (found == providers_.end() || found->source() != provider.source()) {
@@ -42,14 +42,14 @@ TFPP_INLINE Schemas& Schemas::add(const ProviderSchema& provider) TFPP_LIFETIMEB
   return *this;
 }
 
-TFPP_INLINE Schemas& Schemas::add(const Schemas& other) TFPP_LIFETIMEBOUND {
+TFPP_INLINE Schemas& Schemas::add(const Schemas& other) & TFPP_LIFETIMEBOUND {
   other.alive_.check();
   for (const ProviderSchema& provider : other.providers_) add(provider);
   return *this;
 }
 
 TFPP_INLINE Schemas& Schemas::set_version(std::string_view source,
-                                          std::string_view number) TFPP_LIFETIMEBOUND {
+                                          std::string_view number) & TFPP_LIFETIMEBOUND {
   alive_.check();
   const ProviderSchema* found = find_provider(source);
   if (found == nullptr)

@@ -159,6 +159,7 @@ inline Serials matching_serials(const Document& document, BlockCondition is_want
 }
 
 TFPP_INLINE void edit_at(Document& document, std::string_view address, BlockEdit edit) {
+  DocumentAccess::check_changeable(document);
   const std::uint32_t entry = DocumentEditor(document).entry_at(address);
   Checkpoint::change_or_restore(document, [&](const Watch& watch) {
     const BlockTree::Entry first = tree_of(document).entry(entry);
@@ -174,6 +175,7 @@ TFPP_INLINE void edit_at(Document& document, std::string_view address, BlockEdit
 
 TFPP_INLINE std::size_t edit_each(Document& document, BlockCondition is_wanted,
                                   std::string_view pattern, BlockEdit edit) {
+  DocumentAccess::check_changeable(document);
   return Checkpoint::change_or_restore(document, [&](const Watch& watch) {
     std::size_t count = 0;
     for (const std::size_t serial : matching_serials(document, is_wanted, pattern))
@@ -216,6 +218,7 @@ TFPP_INLINE std::size_t edit_each(EditedModules& modules, BlockCondition is_want
 }
 
 TFPP_INLINE void erase_at(Document& document, std::string_view address) {
+  DocumentAccess::check_changeable(document);
   const BlockRef block = block_of(document, DocumentEditor(document).entry_at(address));
   const BlockAddress erased = BlockAddress::parse(address);
   const AddressTexts released =
@@ -226,6 +229,7 @@ TFPP_INLINE void erase_at(Document& document, std::string_view address) {
 }
 
 TFPP_INLINE std::size_t erase_where(Document& document, BlockCondition condition) {
+  DocumentAccess::check_changeable(document);
   return Checkpoint::change_or_restore(document, [&](const Checkpoint& start) {
     Serials erased;
     const PlainArray<BlockTree::Entry> entries = tree_of(document).entries();
@@ -261,6 +265,7 @@ TFPP_INLINE std::size_t erase_where(Document& document, BlockCondition condition
 
 TFPP_INLINE void rename_in(Document& document, std::string_view from, std::string_view to,
                            const RenameOptions& options) {
+  DocumentAccess::check_changeable(document);
   Renamer(document, from, to, options).run();
   if (from != to) Checkpoint::record(document, {.renamed = std::string(from)});
   for (const auto& [before, after] :
@@ -269,6 +274,7 @@ TFPP_INLINE void rename_in(Document& document, std::string_view from, std::strin
 }
 
 TFPP_INLINE bool replace_namesake(Document& document, const BodyStore& block) {
+  DocumentAccess::check_changeable(document);
   using grammar::Uniqueness;
   const Uniqueness uniqueness = top_level_row(document.kind(), block).uniqueness;
   if (uniqueness != Uniqueness::labels && uniqueness != Uniqueness::labels_and_identity)
@@ -283,6 +289,8 @@ TFPP_INLINE bool replace_namesake(Document& document, const BodyStore& block) {
 }  // namespace detail
 
 TFPP_INLINE void move_block(Document& from, std::string_view address, Document& to) {
+  detail::DocumentAccess::check_changeable(from);
+  detail::DocumentAccess::check_changeable(to);
   const BlockView block = from.at(address);
   if (&from == &to) return;
   // Undoing one half of the move would lose the block, or leave it in both documents.

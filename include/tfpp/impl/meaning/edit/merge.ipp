@@ -115,6 +115,7 @@ class Merger {
 }  // namespace detail
 
 TFPP_INLINE std::vector<MergeConflict> merge(Document& into, const Document& from) {
+  detail::DocumentAccess::check_changeable(into);
   using namespace detail;
   if (&into == &from) return merge(into, Document(from));
   if (into.kind() != from.kind() || holds_values(into.kind())) {

@@ -236,6 +236,7 @@ class Overrider {
 }  // namespace detail
 
 TFPP_INLINE std::vector<OverrideProblem> apply_override(Document& base, const Document& override) {
+  detail::DocumentAccess::check_changeable(base);
   if (&base == &override) return {};
   detail::DocumentAccess::inherit_loss(base, override);
   detail::Overrider overrider(base);

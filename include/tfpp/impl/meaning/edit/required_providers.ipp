@@ -87,6 +87,7 @@ inline Body missing_providers(const std::vector<EditedFile>& files) {
 TFPP_INLINE void require_used_providers(Document& document,
                                         std::initializer_list<KnownProvider> known,
                                         std::source_location where) {
+  detail::DocumentAccess::check_changeable(document);
   detail::declare_providers(document, implied_providers(document), known, where);
 }
 

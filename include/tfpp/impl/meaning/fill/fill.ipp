@@ -34,6 +34,7 @@ TFPP_INLINE Document render_template(const Document& model, const ValueView& val
 }
 
 TFPP_INLINE void fill_variables(Document& document, const ValueView& values) {
+  detail::DocumentAccess::check_changeable(document);
   using Fate = detail::DocumentEditor::Fate;
   const Value stored(values);
   detail::FilledVariables variables(document);
@@ -55,6 +56,7 @@ TFPP_INLINE void fill_variables(Document& document, const ValueView& values) {
 }
 
 TFPP_INLINE void remove_single_counts(Document& document, const RenameOptions& options) {
+  detail::DocumentAccess::check_changeable(document);
   detail::SingleCountRemover(document, options).run();
 }
 

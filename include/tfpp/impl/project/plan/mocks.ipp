@@ -87,13 +87,13 @@ TFPP_INLINE Mocks& Mocks::operator=(Mocks&& other) noexcept = default;
 TFPP_INLINE Mocks::~Mocks() = default;
 
 TFPP_INLINE Mocks& Mocks::data(std::string_view pattern, const Object& attributes,
-                               std::source_location where) TFPP_LIFETIMEBOUND {
+                               std::source_location where) & TFPP_LIFETIMEBOUND {
   all_.push_back({detail::Mock::Kind::data, std::string(pattern), attributes, nullptr, where});
   return *this;
 }
 
 TFPP_INLINE Mocks& Mocks::resource(std::string_view pattern, const Object& attributes,
-                                   std::source_location where) TFPP_LIFETIMEBOUND {
+                                   std::source_location where) & TFPP_LIFETIMEBOUND {
   all_.push_back({detail::Mock::Kind::resource, std::string(pattern), attributes, nullptr, where});
   return *this;
 }
@@ -105,26 +105,26 @@ TFPP_INLINE Mocks& Mocks::add_mock(detail::Mock mock) TFPP_LIFETIMEBOUND {
 }
 
 TFPP_INLINE Mocks& Mocks::module(std::string_view pattern, const Object& outputs,
-                                 std::source_location where) TFPP_LIFETIMEBOUND {
+                                 std::source_location where) & TFPP_LIFETIMEBOUND {
   all_.push_back({detail::Mock::Kind::module, std::string(pattern), outputs, nullptr, where});
   return *this;
 }
 
 TFPP_INLINE Mocks& Mocks::function(std::string_view name, const ValueView& result,
-                                   std::source_location where) TFPP_LIFETIMEBOUND {
+                                   std::source_location where) & TFPP_LIFETIMEBOUND {
   all_.push_back({detail::Mock::Kind::function, std::string(name), Value(result), nullptr, where});
   return *this;
 }
 
 TFPP_INLINE Mocks& Mocks::function(std::string_view name, const List<>& arguments,
                                    const ValueView& result,
-                                   std::source_location where) TFPP_LIFETIMEBOUND {
+                                   std::source_location where) & TFPP_LIFETIMEBOUND {
   all_.push_back(
       {detail::Mock::Kind::function, std::string(name), Value(result), arguments, where});
   return *this;
 }
 
-TFPP_INLINE Mocks& Mocks::optional() TFPP_LIFETIMEBOUND {
+TFPP_INLINE Mocks& Mocks::optional() & TFPP_LIFETIMEBOUND {
   alive_.check();
   if (all_.empty())
     throw Error("there is no mock to make optional; call optional() after adding one");
@@ -132,7 +132,7 @@ TFPP_INLINE Mocks& Mocks::optional() TFPP_LIFETIMEBOUND {
   return *this;
 }
 
-TFPP_INLINE Mocks& Mocks::add(const BlockView& block) TFPP_LIFETIMEBOUND {
+TFPP_INLINE Mocks& Mocks::add(const BlockView& block) & TFPP_LIFETIMEBOUND {
   alive_.check();
   if (!detail::read_mocks(all_, settings_, block)) {
     detail::fail({"cannot use a \"", block.type(),
@@ -142,7 +142,7 @@ TFPP_INLINE Mocks& Mocks::add(const BlockView& block) TFPP_LIFETIMEBOUND {
   return *this;
 }
 
-TFPP_INLINE Mocks& Mocks::add(const Document& file) TFPP_LIFETIMEBOUND {
+TFPP_INLINE Mocks& Mocks::add(const Document& file) & TFPP_LIFETIMEBOUND {
   alive_.check();
   if (const detail::Source& source = detail::DocumentAccess::source(file); source.has_errors) {
     detail::fail(
