@@ -15,6 +15,7 @@ endif()
 add_library(implementations STATIC
   implementations/handwritten.cpp
   implementations/tfpp.cpp
+  implementations/tfpp_temporaries.cpp
   implementations/yyjson.cpp
   implementations/boost_json.cpp
   implementations/tfpp_files.cpp)

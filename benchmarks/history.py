@@ -14,6 +14,7 @@ from pathlib import Path
 
 HISTORY = Path(__file__).with_name("history.jsonl")
 INSTRUCTIONS = {"writing": "instructions per resource (callgrind)",
+                "writing with temporaries": "temporaries: instructions per resource (callgrind)",
                 "loading": "load: instructions per resource (callgrind)"}
 TOLERANCE = 1.03
 

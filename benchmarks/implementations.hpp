@@ -87,6 +87,7 @@ Job build_only(std::size_t n, Style) {
 using Implementations = std::vector<Implementation>;
 Implementations handwritten_implementations();
 Implementations tfpp_implementations();
+Implementations tfpp_temporary_implementations();
 Implementations tfpp_file_implementations();
 Implementations yyjson_implementations();
 Implementations boost_json_implementations();
@@ -96,7 +97,7 @@ inline const Implementations& implementations() {
     Implementations list;
     for (const auto part :
          {handwritten_implementations, tfpp_implementations, yyjson_implementations,
-          boost_json_implementations, tfpp_file_implementations})
+          boost_json_implementations, tfpp_temporary_implementations, tfpp_file_implementations})
       for (const Implementation& each : part()) list.push_back(each);
     return list;
   }();

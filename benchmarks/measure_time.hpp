@@ -149,6 +149,10 @@ inline void measure_instructions(const Settings&, const WorkloadRunner& runner, 
   }
   if (!runner.knows("tfpp")) goal.note = missing("tfpp");
   report.add(goal);
+  const Measured temporaries =
+      difference(instructions("tfpp-temporaries", 1'500), instructions("tfpp-temporaries", 500));
+  report.add(Row{"temporaries: instructions per resource (callgrind)", "", Bar::none, 0,
+                 ratio(temporaries, 1'000)});
   const Measured loading =
       difference(instructions_to_load(runner, 1'500), instructions_to_load(runner, 500));
   report.add(

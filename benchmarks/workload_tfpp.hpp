@@ -9,11 +9,14 @@
 #include <fstream>
 #include <string>
 #include <string_view>
+#include <type_traits>
 #include <utility>
 
 namespace bench {
 
-/// The workload as a user of tfpp writes it.
+/// The workload as a user of tfpp writes it. With `OnTemporaries`, its chains start from a
+/// temporary, so that each setter moves the block. Otherwise they start from a variable.
+template <bool OnTemporaries = false>
 class TfppWorkload {
  public:
   explicit TfppWorkload(std::size_t n) : n_(n) {}
@@ -54,6 +57,11 @@ class TfppWorkload {
   }
 
  private:
+  template <class Block>
+  static std::conditional_t<OnTemporaries, Block&&, Block&> chain(Block& block) {
+    return static_cast<std::conditional_t<OnTemporaries, Block&&, Block&>>(block);
+  }
+
   template <class F>
   void for_each_place(bool (Place::*belongs)() const, const F& f) const {
     for (std::size_t i = 0; i < n_; ++i) {
@@ -103,7 +111,8 @@ class TfppWorkload {
     for (std::size_t m = 0; m < n_ / 100; ++m) {
       tfpp::Module module(text_("mod_", m));
       if (m % 10 == 0) module.comment(text_("module ", m));
-      sink(module.source("./modules/service")
+      sink(chain(module)
+               .source("./modules/service")
                .providers({{"aws", replica_}})
                .set("name", tfpp::tmpl("service-{}-{}", env_, m))
                .set("replicas", 2 + m % 5)
@@ -121,7 +130,8 @@ class TfppWorkload {
     tfpp::Resource web("aws_instance", text_("web_", i));
     comment(web, place);
     sink(
-        web.set("ami", text_("ami-", id9(i)))
+        chain(web)
+            .set("ami", text_("ami-", id9(i)))
             .set("instance_type", instance_types[i % 4])
             .set("availability_zone", availability_zones[i % 3])
             .set("subnet_id", text_("subnet-", id9(i % 64)))
@@ -152,12 +162,13 @@ class TfppWorkload {
   template <class Sink>
   void security_group(const Sink& sink, Place place) {
     const std::size_t i = place.index;
-    tfpp::Resource group("aws_security_group", text_("sg_", i));
-    comment(group, place);
-    if (place.in_group == 7) group.provider(replica_);
-    group.set("name", text_("group-", i))
-        .set("description", text_("Security group ", i, " of group ", place.group))
-        .set("vpc_id", text_("vpc-", id9(i % 16)));
+    tfpp::Resource head("aws_security_group", text_("sg_", i));
+    comment(head, place);
+    if (place.in_group == 7) head.provider(replica_);
+    auto&& group = chain(head)
+                       .set("name", text_("group-", i))
+                       .set("description", text_("Security group ", i, " of group ", place.group))
+                       .set("vpc_id", text_("vpc-", id9(i % 16)));
     for (std::size_t p = 0; p < ingress_rules.size(); ++p) {
       group.block("ingress",
                   {{"description", text_(ingress_rules[p].description, " ", i)},
@@ -167,7 +178,7 @@ class TfppWorkload {
                    {"cidr_blocks", tfpp::List{other_text_("10.", (i + p) % 256, ".0.0/16"),
                                               third_text_("172.16.", (i + p) % 256, ".0/24")}}});
     }
-    sink(group
+    sink(chain(group)
              .block("egress", {{"description", "all out"},
                                {"from_port", 0},
                                {"to_port", 0},
@@ -182,7 +193,8 @@ class TfppWorkload {
     const std::size_t i = place.index;
     tfpp::Resource policy("aws_iam_policy", text_("pol_", i));
     comment(policy, place);
-    sink(policy.set("name", text_("policy-", i))
+    sink(chain(policy)
+             .set("name", text_("policy-", i))
              .set("path", "/bench/")
              .set("description", text_("Policy ", i, ": read bucket-", i))
              .set("policy", policy_document(i))
@@ -195,7 +207,8 @@ class TfppWorkload {
     for (std::size_t k = 0; k < n_ / 10; ++k) {
       tfpp::Output output(text_("out_", k));
       if (k % 10 == 0) output.comment(text_("output ", k));
-      sink(output.description(text_("Identifier of web_", 10 * k))
+      sink(chain(output)
+               .description(text_("Identifier of web_", 10 * k))
                .value(tfpp::resource("aws_instance", text_("web_", 10 * k)).attr("id"))
                .sensitive(k % 5 == 0));
     }
@@ -227,6 +240,10 @@ inline std::string print_tfpp(const tfpp::Document& document, Style style) {
 
 inline std::string workload_tfpp(std::size_t n, Style style) {
   return print_tfpp(build_tfpp(n), style);
+}
+
+inline std::string workload_tfpp_temporaries(std::size_t n, Style style) {
+  return print_tfpp(TfppWorkload<true>(n).document(), style);
 }
 
 inline void save_tfpp(std::size_t n, Style style, const std::string& path) {
