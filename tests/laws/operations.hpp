@@ -10,6 +10,7 @@
 #include <sstream>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace tfpp_test::operations {
 
@@ -272,7 +273,15 @@ inline constexpr Operation table[] = {
      s.changed().erase_comments(s.one_in(2) ? "" : "The").comment("top").comment_here("end");
      if (s.one_in(3)) s.document.comment_value(s.value());
    }},
-  {"add", [](S& s) { s.replace(Document().add(s.document, Locals().set("added", s.values))); }},
+  {"add", [](S& s) { s.replace(Document().add(std::as_const(s.document), Locals().set("added", s.values))); }},
+  {"a chain on a temporary document", [](S& s) {
+     s.replace(Document(s.document).comment("First.").erase_comments("ab").erase(s.address()));
+   }},
+  {"a change after add", [](S& s) {
+     Block block = s.block().copy<Block>();
+     print(Document().add(block), Block(block).set("added", s.value()));
+     if (s.one_in(2)) block.set("added", s.value());
+   }},
   {"add_or_replace", [](S& s) {
      s.document.add_or_replace(s.earlier.at(s.address()).copy<Block>());
    }},
@@ -289,7 +298,7 @@ inline constexpr Operation table[] = {
      Document outer;
      Scope scope(outer, "blue");
      if (s.one_in(2)) {
-       scope.add(s.document);
+       scope.add(std::as_const(s.document));
      } else {
        for (const BlockView& block : s.document.blocks()) scope.add(block.copy<Block>());
      }

@@ -3,6 +3,7 @@
 
 #include "laws/plain_body.hpp"
 #include "support/hostile_text.hpp"
+#include <tfpp/compare.hpp>
 #include <tfpp/edit.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/project.hpp>
@@ -167,6 +168,12 @@ class RandomCalls {
         real.block(type, fill);
         model.add(type, added, false);
         return;
+      case 6: {
+        tfpp::Body body{{"a0", added.arguments["a0"] = fresh()}};
+        real.block(type, body);
+        model.add(type, added, false);
+        return try_late_change(body);
+      }
       case 2: {
         tfpp::Dynamic generator(type);
         bool is_stopped = true;
@@ -193,6 +200,24 @@ class RandomCalls {
       default:
         edit_nested(real, model, type, may_conflict);
     }
+  }
+
+  /// A call on what has been added cannot take effect, so it must throw and change nothing.
+  template <class B>
+  void try_late_change(B& added) {
+    const std::function<void()> calls[] = {[&] { added.set("a0", "late"); },
+                                           [&] { added.set_in("a2.key", "late"); },
+                                           [&] {
+                                             added.merge("a2", {{"key", "late"}});
+                                           },
+                                           [&] { added.erase("a0"); },
+                                           [&] { added.erase_blocks("b0"); },
+                                           [&] { added.block("b0", [](tfpp::Body&) {}); },
+                                           [&] { added.edit_blocks("b0", [](tfpp::Body&) {}); },
+                                           [&] { added.comment("Late."); }};
+    const B before = added;
+    BOOST_CHECK_THROW(random_.pick(calls)(), tfpp::Error);
+    BOOST_TEST_REQUIRE((added == before));
   }
 
   static void add_part_of_itself(tfpp::Body& real, PlainBody& model, const std::string& type) {
@@ -238,7 +263,9 @@ class RandomCalls {
   void change_document() {
     if (entries_.size() < 2 || one_in(5)) {
       const std::string name = fresh();
-      root_.add(tfpp::Resource("t", name));
+      tfpp::Resource block("t", name);
+      root_.add(block);
+      try_late_change(block);
       return entries_.push_back({counter_, name, {}});
     }
     const int id = random_.pick(entries_).id;

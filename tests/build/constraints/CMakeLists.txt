@@ -24,6 +24,7 @@ add_test(NAME constraints/harness
 tfpp_add_constraints(
   blocks.fail.cpp
   boost_json.fail.cpp
+  chains.fail.cpp
   compare.fail.cpp
   diagnostics.fail.cpp
   expressions.fail.cpp
@@ -46,9 +47,9 @@ if(TARGET fixtures)
     -DFIXTURES=${generated}/fixtures/common.hpp -DNETWORK=${generated}/network/common.hpp)
 endif()
 
-# References to temporary blocks: only clang warns.
+# Views of temporaries: only clang warns.
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
-  tfpp_add_constraints(dangling.fail.cpp dangling_values.fail.cpp FLAGS -Werror=dangling)
+  tfpp_add_constraints(dangling_values.fail.cpp FLAGS -Werror=dangling)
 else()
   # Only g++ can tell `NULL` from 0.
   tfpp_add_constraints(null.fail.cpp FLAGS -Werror=conversion-null)
@@ -57,4 +58,5 @@ endif()
 # This one finds clang by itself, so it also runs in a build with g++.
 add_test(NAME constraints/lifetimes COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lifetimes.sh -DTFPP_SEPARATE_COMPILATION)
 set_tests_properties(constraints/lifetimes PROPERTIES LABELS constraints SKIP_RETURN_CODE 77)
+add_test(NAME constraints/twins COMMAND ${PROJECT_SOURCE_DIR}/scripts/generate/twins.py --check)
 add_test(NAME constraints/repeated_marks COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/repeated_marks.py)

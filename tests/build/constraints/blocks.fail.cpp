@@ -51,10 +51,10 @@ void f() { Provider("aws").count(2); }
 // expect-error: conversion from .*ProviderReference
 Expr e = Provider("aws").ref();
 #elif defined(CASE_resource_as_a_provider)
-// expect-error: no matching (member )?function
+// expect-error: with a Provider or a ProviderReference
 void f() { Resource("a", "b").provider(web); }
 #elif defined(CASE_text_as_a_provider)
-// expect-error: no matching (member )?function
+// expect-error: with a Provider or a ProviderReference
 void f() { Resource("a", "b").provider("aws.west"); }
 #elif defined(CASE_provider_in_depends_on)
 // expect-first-error: a body or a block without a reference is not a value
@@ -90,7 +90,7 @@ void f() { Document().add(Body()); }
 // expect-first-error: expected a block, such as a Resource, or a range of blocks
 void f() { Document().add(Document(), std::vector<std::string>()); }
 #elif defined(CASE_no_block_in_a_document)
-// expect-error: no matching (member )?function|constraints not satisfied
+// expect-error: expected add.blocks
 void f() { Document().add(); }
 #elif defined(CASE_body_by_value)
 // expect-error: take the body by reference: ...Body& body.

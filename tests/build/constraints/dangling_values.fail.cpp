@@ -21,6 +21,9 @@ void f() {
 #if defined(CASE_braces)
   // expect-first-error: will be destroyed
   const ValueView v = {{"Name", name()}};
+#elif defined(CASE_text)
+  // expect-first-error: will be destroyed
+  const ValueView v = std::string("text");
 #elif defined(CASE_expression)
   // expect-first-error: will be destroyed
   const ValueView v = var("a");

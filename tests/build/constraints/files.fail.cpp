@@ -12,19 +12,19 @@ TestFile tests;
 VariableValues values;
 
 #ifdef CASE_resource_in_a_test_file
-// expect-error: no matching (member )?function|constraints not satisfied
+// expect-error: expected add.blocks
 void f() { tests.add(web); }
 #elif defined(CASE_mock_in_a_test_file)
-// expect-error: no matching (member )?function|constraints not satisfied
+// expect-error: expected add.blocks
 void f() { tests.add(MockResource("a")); }
 #elif defined(CASE_plan_options_in_a_test_file)
-// expect-error: no matching (member )?function|constraints not satisfied
+// expect-error: expected add.blocks
 void f() { tests.add(RunPlanOptions()); }
 #elif defined(CASE_run_in_a_mock_file)
-// expect-error: no matching (member )?function|constraints not satisfied
+// expect-error: expected add.blocks
 void f() { MockFile().add(Run("r")); }
 #elif defined(CASE_run_in_a_query_file)
-// expect-error: no matching (member )?function|constraints not satisfied
+// expect-error: expected add.blocks
 void f() { QueryFile().add(Run("r")); }
 #elif defined(CASE_kind_of_a_document)
 // expect-error: protected
@@ -48,7 +48,7 @@ VariableValues other({{"v", var("x")}});
 // expect-error: no member named .override_module.
 void f() { MockProvider("a").override_module(OverrideModule(module("m"))); }
 #elif defined(CASE_text_as_a_command)
-// expect-error: no matching|cannot (initialize|convert)|no known conversion|could not convert|cannot convert
+// expect-error: expected command.Command
 void f() { Run("r").command("plan"); }
 #elif defined(CASE_provider_in_expect_failures)
 // expect-error: a body or a block without a reference is not a value

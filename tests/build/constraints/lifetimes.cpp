@@ -18,15 +18,15 @@ using namespace tfpp;
 template <class T>
 T make();
 
-// NOLINTBEGIN(clang-diagnostic-dangling)
-void setter_chains_dangle(const Resource& x, const Schemas& other) {
-  const Document& document = Document().add(x);               // expected-warning {{temporary}}
-  const auto& mocks = Mocks().resource("a", {{"id", 1}});     // expected-warning {{temporary}}
-  const auto& chain = Mocks().data("a", {}).module("b", {});  // expected-warning {{temporary}}
-  const auto& added = Schemas().add(other);                   // expected-warning {{temporary}}
-  const auto& dated = Schemas().set_version("a/b", "1.0.0");  // expected-warning {{temporary}}
+void setter_chains_are_safe(const Resource& x, const Schemas& other) {
+  const Document& document = Document().add(x);
+  const auto& mocks = Mocks().resource("a", {{"id", 1}});
+  const auto& chain = Mocks().data("a", {}).module("b", {});
+  const auto& added = Schemas().add(other);
+  const auto& dated = Schemas().set_version("a/b", "1.0.0");
 }
 
+// NOLINTBEGIN(clang-diagnostic-dangling)
 void parts_of_results_dangle(const Document& doc) {
   const auto* change = plan_offline(doc).find("a.b");           // expected-warning {{temporary}}
   const auto& first = check(doc)[0];                            // expected-warning {{temporary}}

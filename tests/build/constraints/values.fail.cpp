@@ -370,7 +370,7 @@ void f() { Output("x").value({.a = true}); }
 // expect-first-error: not [{][.]key = value[}] || non-aggregate|no matching|no viable|cannot convert|could not convert
 void f() { Variable("x").default_({.a = "x"}); }
 #elif defined(CASE_designator_with_block)
-// expect-first-error: non-aggregate|no matching|no viable|cannot convert|could not convert
+// expect-first-error: expected block|non-aggregate|no viable
 void f() { Resource("a", "b").block("b", {.x = 1}); }
 #elif defined(CASE_designator_with_function)
 // expect-first-error: not [{][.]key = value[}] || non-aggregate|no matching|no viable|cannot convert|could not convert

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// Each case uses a reference to a finished chain. That is undefined behavior, so no sanitizer may
+// Each case uses a reference to a destroyed object. That is undefined behavior, so no sanitizer may
 // build this program. finished_chains.sh builds it in all the ways that users do.
 #define BOOST_TEST_MODULE finished_chains
 #include <tfpp/access.hpp>
@@ -42,8 +42,14 @@ namespace {
 using namespace tfpp;
 
 bool has_advice(const Error& error) {
-  return std::string_view(error.what()).find("store the result of a chain by value") !=
+  return std::string_view(error.what()).find("has already been destroyed") !=
          std::string_view::npos;
+}
+
+/// Returns a reference to a temporary, as a setter of the user's own can.
+template <class T>
+T& dangle(T&& temporary) {
+  return static_cast<T&>(temporary);
 }
 
 template <class T, class Use>
@@ -56,7 +62,7 @@ template <class T, class Use>
 #define TFPP_REJECTS(chain, ...)                                                               \
   BOOST_CHECK_EXCEPTION(                                                                       \
       ([] {                                                                                    \
-        auto& finished = chain;                                                                \
+        auto& finished = dangle(chain);                                                        \
         call_apart(finished, [](decltype(finished) dead) { static_cast<void>(__VA_ARGS__); }); \
       }()),                                                                                    \
       Error, has_advice)
@@ -69,8 +75,8 @@ Resource web() { return Resource("aws_instance", "web"); }
 
 BOOST_AUTO_TEST_CASE(a_block_does_not_take_the_name_of_the_next_one) {
   const auto mistake = [] {
-    const auto& admin = Resource("random_password", "admin").set("length", 32);
-    const auto& guest = Resource("random_password", "guest").set("length", 8);
+    const auto& admin = dangle(Resource("random_password", "admin").set("length", 32));
+    const auto& guest = dangle(Resource("random_password", "guest").set("length", 8));
     return Locals({{"a", admin.attr("result")}, {"b", guest.attr("result")}});
   };
   BOOST_CHECK_EXCEPTION(mistake(), Error, has_advice);
@@ -136,7 +142,7 @@ BOOST_AUTO_TEST_CASE(each_use_of_a_document_throws) {
   TFPP_REJECTS(Document().add(web()), dead.blocks());
   TFPP_REJECTS(Document().add(web()), dead.resources());
   TFPP_REJECTS(Document().add(web()), dead.find("aws_instance.web"));
-  TFPP_REJECTS(StreamWriter([](const char*, std::size_t) {}).add(web()), dead.finish());
+  TFPP_REJECTS(StreamWriter([](const char*, std::size_t) {}), dead.finish());
 }
 
 #ifdef TFPP_SEPARATE_COMPILATION

@@ -13,6 +13,7 @@
 #include <future>
 #include <source_location>
 #include <string>
+#include <utility>
 
 namespace built_lint_tests {
 
@@ -52,7 +53,7 @@ BOOST_AUTO_TEST_CASE(an_ambiguous_reference_names_both_lines_across_files) {
   const ModuleFiles files{&root.document(), &root.document("other.tf")};
   for (const std::string& text :
        {warnings(root, rules::ambiguous_reference), warnings(files, rules::ambiguous_reference),
-        warnings(Project().add(root), rules::ambiguous_reference)})
+        warnings(Project().add(std::as_const(root)), rules::ambiguous_reference)})
     BOOST_TEST(says(text, {line_of(inside), line_of(outside)}));
   BOOST_TEST(check(root).text() == "");
   root.for_each<Output>("*", [&](Output& output) { output.value(outside); });
@@ -150,9 +151,11 @@ BOOST_AUTO_TEST_CASE(reports_a_comparison_of_a_converted_element_with_a_number) 
 BOOST_AUTO_TEST_CASE(reports_a_module_that_nothing_calls) {
   const auto net = LocalModule("modules/net").add(Resource("terraform_data", "a"));
   Root app("app");
-  const auto found = [&] { return warnings(Project().add(app).add(net), rules::uncalled_module); };
+  const auto found = [&] {
+    return warnings(Project().add(std::as_const(app)).add(net), rules::uncalled_module);
+  };
   BOOST_TEST(says(found(), {"Nothing in the project calls modules/net"}));
-  BOOST_TEST(warnings(Project().add(net), rules::uncalled_module) == "");
+  BOOST_TEST(warnings(Project().add(std::as_const(net)), rules::uncalled_module) == "");
   app.add(Module("plain").source("../modules/net/"));
   BOOST_TEST(found() == "");
   const Module call = app.call("net", net);
@@ -165,7 +168,9 @@ BOOST_AUTO_TEST_CASE(a_call_is_recognized_after_a_rename) {
   const auto net = LocalModule("net").add(Output("id").value(1));
   Root app("app");
   const auto call = [&](const char* name) { return app.call(name, net); };
-  const auto found = [&] { return warnings(Project().add(app, net), rules::uncalled_module); };
+  const auto found = [&] {
+    return warnings(Project().add(std::as_const(app), std::as_const(net)), rules::uncalled_module);
+  };
   app.add(call("a"), call("b")).document().rename("module.b", "module.c");
   app.add(Output("id").value(app.call("a", net).attr("id")));
   BOOST_TEST(found() == "");

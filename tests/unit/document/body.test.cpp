@@ -263,7 +263,7 @@ BOOST_AUTO_TEST_CASE(rejects_a_block_and_an_incompatible_argument_of_the_same_na
     many.block("b" + std::to_string(i), {}).set("a" + std::to_string(i), i);
   const Body copy = many;
   for (int i = 0; i < 100; ++i)
-    BOOST_CHECK_THROW(Body(copy).set("b" + std::to_string(i), i), Error);
+    BOOST_CHECK_THROW(static_cast<void>(Body(copy).set("b" + std::to_string(i), i)), Error);
 }
 
 BOOST_AUTO_TEST_CASE(builds_blocks_from_objects_maps_and_ranges) {

@@ -29,7 +29,7 @@ std::string text_of(const Document& document) {
 template <class B>
 bool is_rejected(const B& block) {
   try {
-    Document().add(block);
+    static_cast<void>(Document().add(block));
   } catch (const Error&) {
     return true;
   }
@@ -66,7 +66,7 @@ BOOST_AUTO_TEST_CASE(holds_copies) {
   Document document;
   Output output = Output("o").value(1);
   document.add(output);
-  output.value(2);
+  output = Output("o").value(2);
   BOOST_TEST(text_of(document) == R"({"output":{"o":{"value":1}}})");
 }
 

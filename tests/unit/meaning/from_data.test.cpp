@@ -62,8 +62,10 @@ void expect_like_braces(const X& body) {
              written(built_in::Data("d").block("b", braces).input(1)));
   BOOST_TEST(written(web().block("b", Strings{"l"}, body)) ==
              written(web().block("b", {"l"}, braces)));
-  BOOST_TEST(rejects([&] { Terraform().encryption(body); }, {"no argument \"name\""}));
-  BOOST_TEST(rejects([&] { Root("r").backend("b", body).backend("c", body); }, {"backend"}));
+  BOOST_TEST(
+      rejects([&] { static_cast<void>(Terraform().encryption(body)); }, {"no argument \"name\""}));
+  BOOST_TEST(rejects([&] { static_cast<void>(Root("r").backend("b", body).backend("c", body)); },
+                     {"backend"}));
 }
 
 template <class B>

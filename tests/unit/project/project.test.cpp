@@ -8,6 +8,7 @@
 
 #include <cstddef>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace project_tests {
@@ -167,13 +168,19 @@ BOOST_AUTO_TEST_CASE(order_roots_by_what_they_read) {
   Root c("c");
   a.add(Output("o").value(a.read(c).attr("o")));
   c.add(Output("o").value(c.read(b).attr("o")));
-  BOOST_TEST(Project().add(a, b, c).in_order() == (std::vector<std::string>{"b", "c", "a"}));
+  BOOST_TEST(Project().add(std::as_const(a), std::as_const(b), std::as_const(c)).in_order() ==
+             (std::vector<std::string>{"b", "c", "a"}));
   b.add(Output("o").value(b.read(c).attr("o")));
   const std::string file = tfpp_test::this_file();
-  BOOST_TEST(rejects([&] { return Project().add(a, b, c).in_order(); }, {"any order", file, file}));
+  BOOST_TEST(rejects(
+      [&] {
+        return Project().add(std::as_const(a), std::as_const(b), std::as_const(c)).in_order();
+      },
+      {"any order", file, file}));
   Root own("own");
   own.add(Output("o").value(own.read(own).attr("o")));
-  BOOST_TEST(rejects([&] { return Project().add(own).in_order(); }, {"own reads own"}));
+  BOOST_TEST(
+      rejects([&] { return Project().add(std::as_const(own)).in_order(); }, {"own reads own"}));
 }
 
 BOOST_AUTO_TEST_CASE(check_names_the_file_and_the_line_of_each_mistake) {

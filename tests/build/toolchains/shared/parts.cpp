@@ -60,7 +60,7 @@ Expr stray_variable() {
 
 bool accepts(const ValueView& value) {
   try {
-    Body().set("a", value);
+    static_cast<void>(Body().set("a", value));
   } catch (const Error&) {
     return false;
   }

@@ -11,6 +11,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include <string>
+#include <utility>
 
 namespace testing_guard_slips_tests {
 
@@ -201,7 +202,7 @@ BOOST_AUTO_TEST_CASE(the_variables_of_a_local_module_check_a_guard_on_its_calls)
   module.add(Variable("public").default_(false));
   Root root("prod");
   root.add(root.call("db", module));
-  const Project project = Project().add(root, module);
+  const Project project = Project().add(std::as_const(root), std::as_const(module));
   BOOST_TEST(!warns(none(project, modules(), with("public", true)), "variable"));
   BOOST_TEST(none(project, modules(), with("public", true), with("version")));
   for (const char* slip : {"publc", "sorce"}) {
@@ -217,7 +218,8 @@ BOOST_AUTO_TEST_CASE(the_variables_of_a_local_module_check_a_guard_on_its_calls)
   BOOST_TEST(none(folder.path() / "prod", modules(), with("publc", true)).undecided());
   // A remote module may have any variable.
   root.add(Module("vpc").source("acme/vpc/aws"));
-  BOOST_TEST(none(Project().add(root, module), modules(), with("publc", true)));
+  BOOST_TEST(none(Project().add(std::as_const(root), std::as_const(module)), modules(),
+                  with("publc", true)));
 }
 
 BOOST_AUTO_TEST_CASE(a_selector_that_stays_in_the_root_names_the_calls_that_it_skips) {

@@ -7,6 +7,7 @@
 
 #include <filesystem>
 #include <string>
+#include <utility>
 
 namespace project_advice_tests {
 
@@ -134,11 +135,11 @@ BOOST_AUTO_TEST_CASE(advice_on_a_golden_file_finds_the_change) {
   const ScratchDirectory folder;
   Root app = Root("app").add(server());
   app.file("motd", "old");
-  Project().add(app).save(folder.path());
+  Project().add(std::as_const(app)).save(folder.path());
   app.add(Variable("added"));
   BOOST_TEST(
       says(matches_golden(app, folder.path() / "app/main.tf.json").message(), {"is_current"}));
-  BOOST_TEST(!Project().add(app).is_current(folder.path()));
+  BOOST_TEST(!Project().add(std::as_const(app)).is_current(folder.path()));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

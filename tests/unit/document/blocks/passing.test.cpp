@@ -52,7 +52,7 @@ BOOST_AUTO_TEST_CASE(a_vector_of_block_holds_blocks_of_any_class) {
   std::vector<Block> blocks{web()};
   blocks.push_back(vpc());
   BOOST_TEST(to_json(Document().add(blocks)) == both());
-  BOOST_TEST(rejects([&] { return blocks[1].set("lifecycle", 1); }, {"lifecycle"}));
+  BOOST_TEST(rejects([&] { return Block(blocks[1]).set("lifecycle", 1); }, {"lifecycle"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_programs_own_conversion_to_block_is_still_used) {

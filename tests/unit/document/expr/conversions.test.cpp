@@ -75,11 +75,15 @@ BOOST_AUTO_TEST_CASE(a_character_array_ends_at_its_terminator_or_its_size) {
 BOOST_AUTO_TEST_CASE(a_null_string_throws) {
   static char* const none = nullptr;
   for (void (*const use)() :
-       {+[] { Body().set("a", none); }, +[] { Body().set(none, 1); },
-        +[] { Object().set(none, 1); }, +[] { Variable("a").default_(none); },
-        +[] { Body().set("a", tmpl("{}", none)); }, +[] { Body().set("a", fn::upper(none)); },
-        +[] { Body().set("a", std::optional(none)); },
-        +[] { Body().set("a", std::vector{std::pair(none, 1)}); }, +[] { Document().save(none); }})
+       {+[] { static_cast<void>(Body().set("a", none)); },
+        +[] { static_cast<void>(Body().set(none, 1)); },
+        +[] { static_cast<void>(Object().set(none, 1)); },
+        +[] { static_cast<void>(Variable("a").default_(none)); },
+        +[] { static_cast<void>(Body().set("a", tmpl("{}", none))); },
+        +[] { static_cast<void>(Body().set("a", fn::upper(none))); },
+        +[] { static_cast<void>(Body().set("a", std::optional(none))); },
+        +[] { static_cast<void>(Body().set("a", std::vector{std::pair(none, 1)})); },
+        +[] { Document().save(none); }})
     BOOST_TEST(rejects(use, {"a null `const char*`"}));
 }
 
@@ -90,8 +94,9 @@ BOOST_AUTO_TEST_CASE(only_an_optional_may_lack_its_value) {
   gives({{"a", Nested()}, {"b", Nested(std::in_place)}, {"c", Nested(1)}}, "{ b = null, c = 1 }");
   gives(std::variant<bool, Result>(Result(2)), "2");
   const Result failed = make_error_code(boost::system::errc::io_error);
-  BOOST_TEST(rejects([&] { Body().set("a", failed); }, {"holds an error"}));
-  BOOST_TEST(rejects([&] { Body().set("a", std::vector{failed}); }, {"holds an error"}));
+  BOOST_TEST(rejects([&] { static_cast<void>(Body().set("a", failed)); }, {"holds an error"}));
+  BOOST_TEST(rejects([&] { static_cast<void>(Body().set("a", std::vector{failed})); },
+                     {"holds an error"}));
 }
 
 BOOST_AUTO_TEST_CASE(only_two_members_make_a_pair) {

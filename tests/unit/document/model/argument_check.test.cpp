@@ -301,32 +301,34 @@ std::string rejection(const std::function<void()>& set) {
 
 BOOST_AUTO_TEST_CASE(messages_say_what_is_expected) {
   const auto resource_with = [](const char* name, const Value& value) {
-    return rejection([&] { Resource("t_x", "y").set(name, value); });
+    return rejection([&] { static_cast<void>(Resource("t_x", "y").set(name, value)); });
   };
   const auto lifecycle_with = [](const char* name, const Value& value) {
-    return rejection([&] { Resource("t_x", "y").lifecycle(Lifecycle().set(name, value)); });
+    return rejection(
+        [&] { static_cast<void>(Resource("t_x", "y").lifecycle(Lifecycle().set(name, value))); });
   };
   BOOST_TEST(resource_with("depends_on", List{"a"}) ==
              "depends_on: expected a list of references; write depends_on(other), or "
              "List{resource(\"aws_instance\", \"web\")}");
-  BOOST_TEST(rejection([] { Run("r").set("expect_failures", 1); }) ==
+  BOOST_TEST(rejection([] { static_cast<void>(Run("r").set("expect_failures", 1)); }) ==
              "expect_failures: expected a list of references; write expect_failures(other), or "
              "List{resource(\"aws_instance\", \"web\")}");
   BOOST_TEST(rejection([] {
-               Terraform().block("required_providers", {{"aws", {{"configuration_aliases", "x"}}}});
+               static_cast<void>(Terraform().block("required_providers",
+                                                   {{"aws", {{"configuration_aliases", "x"}}}}));
              })
                  .ends_with("expected a list of provider configurations, such as "
                             "List{\"aws.west\"}"));
   BOOST_TEST(resource_with("provider", 1) ==
              "provider: expected a provider configuration, such as aws or aws.west");
-  BOOST_TEST(rejection([] { Variable("v").set("sensitive", "x"); }) ==
+  BOOST_TEST(rejection([] { static_cast<void>(Variable("v").set("sensitive", "x")); }) ==
              "sensitive: expected true or false");
-  BOOST_TEST(rejection([] { Variable("v").set("description", List{"x"}); }) ==
+  BOOST_TEST(rejection([] { static_cast<void>(Variable("v").set("description", List{"x"})); }) ==
              "description: expected a string");
   BOOST_TEST(rejection([] {
-               Variable("v").set("description", var("x"));
+               static_cast<void>(Variable("v").set("description", var("x")));
              }).starts_with("description: an expression is not allowed here"));
-  BOOST_TEST(rejection([] { Variable("v").set("type", 1); }) ==
+  BOOST_TEST(rejection([] { static_cast<void>(Variable("v").set("type", 1)); }) ==
              "type: expected a type constraint, such as list(string)");
   BOOST_TEST(lifecycle_with("ignore_changes", "tags")
                  .ends_with("ignore_changes: expected \"all\", or a list of attributes of the "
@@ -334,14 +336,15 @@ BOOST_AUTO_TEST_CASE(messages_say_what_is_expected) {
   BOOST_TEST(lifecycle_with("replace_triggered_by", 1)
                  .ends_with("replace_triggered_by: expected a list of expressions, such as "
                             "resource(\"aws_instance\", \"web\")"));
-  BOOST_TEST(rejection([] { Run("r").set("command", "destroy"); }) ==
+  BOOST_TEST(rejection([] { static_cast<void>(Run("r").set("command", "destroy")); }) ==
              "command: expected one of these keywords: plan, apply");
   BOOST_TEST(rejection([] {
-               Terraform().set("required_version", "x");
+               static_cast<void>(Terraform().set("required_version", "x"));
              }).ends_with("expected a version constraint, such as >= 1.5 or ~> 5.0"));
   BOOST_TEST(resource_with("count", 1) == "(nothing was rejected)");
-  BOOST_TEST(rejection([] { Resource("t_x", "y").count(1).for_each(List{"a"}); }) ==
-             "for_each: cannot be combined with count; use only one of them");
+  BOOST_TEST(rejection([] {
+               static_cast<void>(Resource("t_x", "y").count(1).for_each(List{"a"}));
+             }) == "for_each: cannot be combined with count; use only one of them");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -49,7 +49,7 @@ BOOST_AUTO_TEST_CASE(finds_the_remaining_values_after_erasing) {
     BOOST_TEST(find(index, i % 7, i) == (i % 3 == 0 ? OffsetIndex::none : i));
   for (std::uint32_t i = 0; i < 300; i += 3) index.insert(i % 7, i);
   for (std::uint32_t i = 0; i < 300; ++i) BOOST_TEST(find(index, i % 7, i) == i);
-  OffsetIndex().erase(1, 1);
+  static_cast<void>(OffsetIndex().erase(1, 1));
 }
 
 BOOST_AUTO_TEST_CASE(can_be_cleared) {

@@ -52,7 +52,7 @@ BOOST_AUTO_TEST_CASE(required_arguments_own_their_values) {
 }
 
 BOOST_AUTO_TEST_CASE(an_invalid_value_names_the_argument_and_its_line) {
-  BOOST_TEST(rejects([] { server().size(std::numeric_limits<double>::infinity()); },
+  BOOST_TEST(rejects([] { return server().size(std::numeric_limits<double>::infinity()); },
                      {"size (argument.test.cpp:"}));
 }
 
@@ -97,7 +97,7 @@ BOOST_AUTO_TEST_CASE(attributes_as_blocks_get_their_null_members) {
 }
 
 BOOST_AUTO_TEST_CASE(a_function_must_set_the_required_attributes) {
-  BOOST_TEST(rejects([] { Gateway("a").main([](auto& main) { main.label("x"); }); },
+  BOOST_TEST(rejects([] { return Gateway("a").main([](auto& main) { main.label("x"); }); },
                      {"main (argument.test.cpp:", "the required argument port is missing"}));
 }
 
@@ -151,7 +151,7 @@ BOOST_AUTO_TEST_CASE(braces_hold_the_elements_of_a_list_or_set) {
 BOOST_AUTO_TEST_CASE(an_invalid_element_names_the_argument) {
   BOOST_TEST(rejects(
       [] {
-        server().zones({1, std::numeric_limits<double>::infinity()});
+        return server().zones({1, std::numeric_limits<double>::infinity()});
       },
       {"zones (argument.test.cpp:"}));
 }
@@ -179,7 +179,7 @@ BOOST_AUTO_TEST_CASE(a_nested_map_still_takes_members_and_rejects_a_repeated_key
   const List values{"x"};
   const MemberView member{"a", values};
   BOOST_TEST(options_of(net().groups({member})) == R"("groups":{"a":["x"]})");
-  BOOST_TEST(rejects([] { net().groups({{"a", {"x"}}, {"a", {"y"}}}); }, {"groups ("}));
+  BOOST_TEST(rejects([] { return net().groups({{"a", {"x"}}, {"a", {"y"}}}); }, {"groups ("}));
 }
 
 BOOST_AUTO_TEST_CASE(a_list_of_designators_replaces_the_objects) {

@@ -77,7 +77,7 @@ BOOST_AUTO_TEST_CASE(required_blocks_go_to_the_constructor) {
         return Cluster("a", {.leader = Cluster::Leader(), .node = std::vector<Cluster::Node>()});
       },
       {"node (", "at least one block is required"}));
-  BOOST_TEST(rejects([] { server().disk([](auto&) {}); },
+  BOOST_TEST(rejects([] { return server().disk([](auto&) {}); },
                      {"disk (", "the required argument size is missing"}));
 }
 
@@ -178,9 +178,6 @@ BOOST_AUTO_TEST_CASE(the_forms_that_errors_advise_for_blocks_compile) {
   BOOST_TEST(body_of(server().setting("k", [](auto& it) { it.value(1); })) ==
              body_of(server().setting("k", Server::Setting().value(1))));
 }
-
-// A pointer needs a function without overloads.
-static_assert(std::is_member_function_pointer_v<decltype(&Server::Disk::backup)>);
 
 BOOST_AUTO_TEST_SUITE_END()
 

@@ -98,9 +98,8 @@ BOOST_AUTO_TEST_CASE(hidden_members_still_work_for_the_library_and_through_untyp
   BOOST_TEST((doc.at("odd_inherited.a").copy<odd::Inherited>() == block.tape("t")));
   BOOST_TEST(body_of(block) == R"("//":"note","comment":"value","count":1,"tape":"t")");
   std::string out;
-  StreamWriter([&](const char* data, std::size_t size) { out.append(data, size); })
-      .add(block)
-      .finish();
+  StreamWriter writer([&](const char* data, std::size_t size) { out.append(data, size); });
+  writer.add(block).finish();
   BOOST_TEST(out == to_json(Document().add(block)));
 }
 

@@ -80,7 +80,7 @@ BOOST_AUTO_TEST_CASE(a_rule_becomes_a_dynamic_block_with_one_element) {
 BOOST_AUTO_TEST_CASE(several_complete_rules_stay_a_list) {
   auto web = group().block("ingress", complete_rule(80));
   BOOST_TEST(has_form(written(web)));
-  BOOST_TEST(!has_form(to_json(Document().add(web), {.form = Form::general})));
+  BOOST_TEST(!has_form(to_json(Document().add(Resource(web)), {.form = Form::general})));
   BOOST_TEST(written(web.block("ingress", complete_rule(81))) ==
              written(group()
                          .block_in_list("ingress", complete_rule(80))

@@ -188,8 +188,9 @@ BOOST_AUTO_TEST_CASE(one_path_reaches_a_single_block) {
                       {"root_block_device {\n    # why\n    size = 9\n    iops = 3\n  }"}));
     }
   }
-  BOOST_CHECK_THROW(reloaded(Resource(built).set("tags", {{"a", 1}})).set_in("tags[0].a", 2),
-                    Error);
+  BOOST_CHECK_THROW(
+      static_cast<void>(reloaded(Resource(built).set("tags", {{"a", 1}})).set_in("tags[0].a", 2)),
+      Error);
 }
 
 BOOST_AUTO_TEST_CASE(a_path_replaces_or_removes_one_rule) {

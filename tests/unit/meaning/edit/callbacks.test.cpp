@@ -64,7 +64,7 @@ BOOST_AUTO_TEST_CASE(replacing_what_is_being_edited_throws) {
   BOOST_CHECK_EXCEPTION(doc.for_each<Resource>("*", [&](Resource&) { doc = Document(); }), Error,
                         says("assigned to"));
   Root root = Root("app").add(two());
-  Project project = Project().add(root);
+  Project project = Project().add(Root(root));
   BOOST_CHECK_EXCEPTION(root.for_each<Resource>("*", [&](Resource&) { root = Root("b"); }), Error,
                         says("assigned to"));
   BOOST_CHECK_EXCEPTION(project.for_each<Resource>("*", [&](Resource&) { project = Project(); }),
@@ -204,7 +204,7 @@ BOOST_AUTO_TEST_CASE(lint_reports_an_iterator_that_hides_each) {
   auto r =
       Resource("t_x", "a")
           .dynamic(Dynamic("k").iterator("each").for_each(List{1}).content({{"a", each::key}}));
-  const auto lint = [&] { return check(Document().add(r), {.lint = true}); };
+  const auto lint = [&] { return check(Document().add(Resource(r)), {.lint = true}); };
   BOOST_TEST(lint().text().find("shadowed-iterator") == std::string::npos);
   r.for_each(List{"a"});
   BOOST_TEST(testing::has_diagnostic(lint(), "shadowed-iterator"));
@@ -222,7 +222,7 @@ BOOST_AUTO_TEST_CASE(a_document_from_a_failed_edit_stays_valid_and_is_no_file_un
     throw Stop();
   };
   BOOST_CHECK_THROW(root.for_each<Resource>("*", create), Stop);
-  BOOST_TEST(Project().add(root).documents().size() == 1U);
+  BOOST_TEST(Project().add(Root(root)).documents().size() == 1U);
   outputs->add(Output("kept").value(1));
   scope->add(Output("o").value(var("v")));
   root.file("b.tf.json", Document().add(Variable("v")));

@@ -65,7 +65,7 @@ BOOST_AUTO_TEST_CASE(a_body_added_to_itself_is_copied_first) {
   body.block_in_list("n", body).block_in_list("n", body);
   BOOST_TEST(body.get("n").json() == R"([{"a":1},{"a":1,"n":[{"a":1}]}])");
   std::vector<Body> bodies{Body{{"a", 1}}, Body{{"b", 2}}};
-  const Body expected = Body(bodies[1]).block("n", bodies);
+  const Body expected = Body(bodies[1]).block("n", std::vector(bodies));
   BOOST_TEST((bodies[1].block("n", bodies) == expected));
   Block block("rule", {}, Body{{"a", std::string(3000, 'x')}});
   BOOST_TEST(block.block(block).blocks("rule").at(0).blocks().empty());

@@ -6,6 +6,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include <string>
+#include <utility>
 
 namespace remote_state_tests {
 
@@ -160,10 +161,14 @@ BOOST_AUTO_TEST_CASE(an_output_is_declared_once_where_it_is_read) {
   Root b("b");
   a.add(Output("o").value(a.read(base, Output("id").value(1))));
   b.add(Output("o").value(b.read(base, Output("id").value(1))));
-  BOOST_TEST(check(Project().add(base, a, b)).text() == "");
+  BOOST_TEST(check(Project().add(std::as_const(base), std::as_const(a), std::as_const(b))).text() ==
+             "");
   b.add(Output("p").value(b.read(base, Output("id").value(2))));
-  BOOST_TEST(rejects([&] { return Project().add(base, a, b).documents(); },
-                     {"two different outputs named id"}));
+  BOOST_TEST(rejects(
+      [&] {
+        return Project().add(std::as_const(base), std::as_const(a), std::as_const(b)).documents();
+      },
+      {"two different outputs named id"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()
