@@ -61,7 +61,7 @@ std::cout << "same bytes: " << std::boolalpha << (to_json(*loaded) == to_json(do
 
 Document next;
 next.comment("Generated; do not edit.");
-next.add(queue.set("delay_seconds", 30));
+next.add(Resource(queue).set("delay_seconds", 30));
 std::cout << diff(*loaded, next);
 } else if (std::getenv("BLOCK_17")) {
 const Verification verified = verify(doc);
