@@ -598,7 +598,7 @@ BOOST_AUTO_TEST_CASE(a_sensitive_output_stays_secret_in_the_root_that_reads_it) 
   Root reader("reader");
   const Expr read = reader.read(source).attr("pw");
   reader.add(Resource("terraform_data", "a").set("input", read));
-  const Verdict verdict = creates(plan_offline(Project().add(source, reader)).at("reader"),
+  const Verdict verdict = creates(plan_offline(Project().add(source, Root(reader))).at("reader"),
                                   "terraform_data.a", with("input", "x"));
   BOOST_TEST((!verdict && !has(verdict.message(), mark)), verdict);
   reader.add(Output("o").value(fn::cidrnetmask(read)));

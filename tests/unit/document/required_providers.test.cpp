@@ -26,7 +26,7 @@ BOOST_AUTO_TEST_CASE(adds_only_the_providers_in_use) {
 
 BOOST_AUTO_TEST_CASE(only_the_functions_of_the_built_in_provider_need_an_entry) {
   Resource copy("terraform_data", "a");
-  BOOST_TEST(settings_after(Document().add(copy)) == "{}");
+  BOOST_TEST(settings_after(Document().add(Resource(copy))) == "{}");
   BOOST_TEST(
       settings_after(
           Document().add(copy.set("input", call("provider::terraform::encode_expr", 1)))) ==

@@ -95,6 +95,7 @@ BOOST_AUTO_TEST_CASE(hidden_members_still_work_for_the_library_and_through_untyp
   doc.add(block, Output("o").value(List{block, block[0], block.splat().label()}).depends_on(block))
       .add_or_replace(block);
   doc.edit<odd::Inherited>("odd_inherited.a", [](odd::Inherited& it) { it.tape("t"); });
+  block = odd::Inherited(block);
   BOOST_TEST((doc.at("odd_inherited.a").copy<odd::Inherited>() == block.tape("t")));
   BOOST_TEST(body_of(block) == R"("//":"note","comment":"value","count":1,"tape":"t")");
   std::string out;
