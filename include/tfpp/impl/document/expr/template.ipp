@@ -28,7 +28,7 @@ inline bool strips_neighbors(std::string_view text) noexcept {
 
 }  // namespace detail
 
-TFPP_INLINE Template& Template::literal(std::string_view text) TFPP_LIFETIMEBOUND {
+TFPP_INLINE Template& Template::literal(std::string_view text) & TFPP_LIFETIMEBOUND {
   alive_.check();
   add_text(text);
   text_.add_flags(detail::suspects_in(text));
@@ -47,13 +47,13 @@ TFPP_INLINE void Template::add_text(std::string_view text) {
   add_literal(text, needs);
 }
 
-TFPP_INLINE Template& Template::plain(std::string_view text) TFPP_LIFETIMEBOUND {
+TFPP_INLINE Template& Template::plain(std::string_view text) & TFPP_LIFETIMEBOUND {
   alive_.check();
   text_ += text;
   return *this;
 }
 
-TFPP_INLINE Template& Template::interpolate(const ValueView& value) TFPP_LIFETIMEBOUND {
+TFPP_INLINE Template& Template::interpolate(const ValueView& value) & TFPP_LIFETIMEBOUND {
   alive_.check();
   Inserter inserter(*this);
   if (const unsigned long long* number = value.as_natural()) {

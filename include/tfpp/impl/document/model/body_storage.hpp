@@ -128,7 +128,8 @@ class BodyStorage {
   /// Goes back to the notes of an earlier `head`, which may be null, and to those `outside` it.
   void restore_notes(BlockRef head, const Opaque& outside);
 
-  /// Makes every later change fail, by a row that allows nothing.
+  /// Call this after moving from it. A plain body is then empty. A block gets a row that allows
+  /// nothing, so that every later change fails.
   void mark_moved_from() noexcept;
   [[nodiscard]] bool is_moved_from() const noexcept;
 

@@ -187,7 +187,15 @@ TFPP_INLINE void BodyStorage::set_notes_in_head(std::string_view bytes) {
   arguments_.rebuild(tape_, items_);
 }
 
-TFPP_INLINE void BodyStorage::mark_moved_from() noexcept { row_ = &grammar::moved_from_row; }
+TFPP_INLINE void BodyStorage::mark_moved_from() noexcept {
+  row_ = items_ != 0 ? &grammar::moved_from_row : &grammar::unplaced_body;
+  comment_code_ = nullptr;
+  items_ = 0;
+  last_block_ = none;
+  depth_ = 0;
+  generates_ = needs_validation_ = false;
+  arguments_.restart();
+}
 
 TFPP_INLINE bool BodyStorage::is_moved_from() const noexcept {
   return row() == grammar::moved_from_row;

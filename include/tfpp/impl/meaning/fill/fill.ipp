@@ -37,6 +37,7 @@ TFPP_INLINE Document render_template(const Document& model, const ValueView& val
 }
 
 TFPP_INLINE void fill_variables(Document& document, const ValueView& values) {
+  detail::DocumentAccess::check_changeable(document);
   using Fate = detail::DocumentEditor::Fate;
   const Value stored(values);
   detail::reject_references_in_text("fill_variables", detail::node_of(stored));
@@ -60,6 +61,7 @@ TFPP_INLINE void fill_variables(Document& document, const ValueView& values) {
 }
 
 TFPP_INLINE void remove_single_counts(Document& document, const RenameOptions& options) {
+  detail::DocumentAccess::check_changeable(document);
   detail::SingleCountRemover(document, options).run();
 }
 
