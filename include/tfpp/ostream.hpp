@@ -21,8 +21,9 @@
 ///     BOOST_TEST(doc == expected);        // Prints both as JSON if they differ.
 ///
 /// Expressions, values and types are printed in native syntax. Documents and blocks are printed as
-/// JSON and can throw like `to_json`. To keep an expression from becoming a plain string by
-/// accident, `std::ostringstream() << e` does not compile.
+/// JSON, even with a mistake that `to_json` would throw for, so write files with `save`. To keep an
+/// expression from becoming a plain string by accident, `std::ostringstream() << e` does not
+/// compile.
 ///
 /// The results of loading, comparing, checking and running Terraform can be printed without this
 /// header.

@@ -105,12 +105,15 @@ class Scope {  // Write ::Scope for a type of your own.
   [[nodiscard]] Expr inner(const ValueView& value) const { return marked(value, true); }
   /// Returns a copy of `component` for `add`, in which the references to its own blocks mean this
   /// scope's, as do the former names in its `moved` and `removed` blocks. The results of `outer`
-  /// keep their meaning.
+  /// keep their meaning. `component` then counts as added, so changing it throws.
   ///
   ///     db.add(db.inner(service(db.outer(lb.attr("id")))));
-  template <std::derived_from<Document> D>
-  [[nodiscard]] Document inner(const D& component) const {
-    return marked(component);
+  template <class D>
+  requires std::derived_from<std::remove_cvref_t<D>, Document>
+  [[nodiscard]] Document inner(D&& component) const {
+    Document result = marked(component);
+    detail::mark_added(component, {&document_});
+    return result;
   }
 
  private:

@@ -187,6 +187,12 @@ class Value : public detail::StoredValue {
 ///
 /// @throws Error for anything that `Value` rejects.
 [[nodiscard]] Value as_is(const ValueView& value);
+/// An empty optional stays empty, so `set` still omits the argument.
+template <detail::OptionalLike O>
+requires(!detail::EmitsValue<O>) [[nodiscard]] std::optional<Value> as_is(const O& value) {
+  if (!value.has_value()) return std::nullopt;
+  return std::optional<Value>(std::in_place, as_is(ValueView(*value)));
+}
 /// The result for an expression is an expression.
 template <std::derived_from<Expr> E>
 [[nodiscard]] Expr as_is(const E& value) {

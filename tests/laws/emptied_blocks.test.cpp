@@ -85,7 +85,8 @@ BOOST_AUTO_TEST_CASE(writing_throws_after_an_empty_list_of_rules) {
   const Document document = Document().add(empty);
   BOOST_TEST(says(rejection([&] { return to_hcl(document); }), {"erase("}));
   BOOST_TEST(says(rejection([&] {
-                    StreamWriter([](const char* /*data*/, std::size_t /*size*/) {}).add(empty);
+                    StreamWriter out([](const char* /*data*/, std::size_t /*size*/) {});
+                    out.add(empty);
                   }),
                   {"erase("}));
   BOOST_TEST(says(check(document).text(), {"error", "erase("}));

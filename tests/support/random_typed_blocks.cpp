@@ -269,7 +269,8 @@ bool RandomBody::add_typed(tfpp::Dynamic& block, std::string_view name, int dept
   if (!tfpp::detail::store_of(block).find_value("iterator")) return done(block.content(own));
   block.content([&](tfpp::Body& body, const tfpp::Iterator& iterator) {
     body = own;
-    body.set("key", iterator.key).set("own_value", iterator.value.attr("x"));
+    // The iterator may be named `each`.
+    body.set("key", as_is(iterator.key)).set("own_value", as_is(iterator.value.attr("x")));
   });
   return true;
 }

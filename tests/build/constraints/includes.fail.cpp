@@ -10,11 +10,6 @@ bool f(const Document& doc) { return doc.find("var.x").exists(); }
 #elif defined(CASE_comments)
 // expect-first-error: include <tfpp/access.hpp> to
 auto f(const Document& doc) { return doc.comments(); }
-#elif defined(CASE_for_each_value)
-// expect-first-error: include <tfpp/access.hpp> to
-void f(const Document& doc) {
-  doc.for_each_value([](const auto&) {});
-}
 #elif defined(CASE_get)
 // expect-first-error: include <tfpp/access.hpp> to
 auto f(const Body& body) { return body.get("x"); }

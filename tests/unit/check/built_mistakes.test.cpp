@@ -11,6 +11,7 @@
 
 #include <future>
 #include <string>
+#include <utility>
 
 namespace built_mistakes_tests {
 
@@ -42,7 +43,7 @@ BOOST_AUTO_TEST_CASE(an_ambiguous_reference_names_both_lines_across_files) {
   const ModuleFiles files{&root.document(), &root.document("other.tf")};
   for (const std::string& text :
        {errors(root, rules::ambiguous_reference), errors(files, rules::ambiguous_reference),
-        errors(Project().add(root), rules::ambiguous_reference)})
+        errors(Project().add(std::as_const(root)), rules::ambiguous_reference)})
     BOOST_TEST(says(text, {line_of(inside), line_of(outside)}));
   root.for_each<Output>("*", [&](Output& output) { output.value(outside); });
   BOOST_TEST(errors(root, rules::ambiguous_reference) == "");

@@ -201,7 +201,7 @@ BOOST_AUTO_TEST_CASE(an_iterator_hides_no_other_name) {
   for (const char* part :
        {"(Body& body2, const Iterator& class_)", "const Iterator& body_)", "const Iterator& a_b_2)",
         "const Iterator& var_ports)", R"(.labels(List{Iterator("class").key, ingress.key}))",
-        R"(.content(Body().set("x", Iterator("ingress").value)))"})
+        R"(.content(Body().set("x", as_is(Iterator("ingress").value))))"})
     BOOST_TEST(has(code, part));
 }
 

@@ -292,7 +292,7 @@ BOOST_AUTO_TEST_CASE(renaming_changes_every_reference) {
                       .set("y", tmpl("{}-{}", resource("t", "a")[0].attr("id"), var("v")))
                       .set("z", Object{{resource("t", "a").attr("k"), data("t", "a")}})
                       .set("r", raw("${t.a.id} t.a $${t.a}"))
-                      .set("literal", "t.a.id ${t.a}")
+                      .set("literal", as_is("t.a.id ${t.a}"))
                       .depends_on(resource("t", "a"))
                       .lifecycle(Lifecycle().replace_triggered_by(resource("t", "a").attr("id"))),
                   Moved("t.old", "t.a"), Import(resource("t", "a")[each::key]).id("i"),

@@ -82,7 +82,8 @@ class Addable {
   /// Returns false if the object has been added or destroyed.
   [[nodiscard]] TFPP_ACCESSOR bool is_changeable() const noexcept { return mark() == Alive::alive; }
 
-  void note_added() noexcept { alive_.mark_ = added; }
+  /// Returns true the first time. That holds for one thread only, if several share the object.
+  bool note_added() noexcept { return TFPP_ATOMIC_SWAP(alive_.mark_, added) != added; }
   void forget() noexcept { alive_.mark_ = Alive::alive; }
 
  private:

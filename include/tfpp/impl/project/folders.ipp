@@ -44,8 +44,8 @@ TFPP_INLINE void FolderBuilder::check_changeable() const {
   if (alive_.is_changeable()) return;
   fail({"the directory ", path(), " (", to_text(content().where),
         "): it has already been added to a project, so the change would be lost; make the change "
-        "before you call Project::add, or call for_each on the project; to reuse it, change a "
-        "copy, as in `auto copy = root;`"});
+        "before you call Project::add, or call for_each on the project to change existing blocks; "
+        "for a second project, make a copy with `auto copy = root;`, change it and add it"});
 }
 
 TFPP_INLINE const std::string& FolderBuilder::path() const noexcept { return content().path; }

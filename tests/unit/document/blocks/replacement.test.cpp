@@ -26,7 +26,8 @@ BOOST_AUTO_TEST_CASE(a_setter_that_would_drop_elements_throws_and_changes_nothin
   BOOST_TEST(rejects([&] { tags.ignore_changes({"ami"}); },
                      {"lifecycle", line_of(tags), this_file(), "erase(\"ignore_changes\")"}));
   BOOST_TEST(written(Resource("t_r", "a").lifecycle(tags)) == before);
-  BOOST_TEST(rejects([] { Lifecycle().ignore_all_changes().ignore_changes({"ami"}); }, {"drop"}));
+  BOOST_TEST(
+      rejects([] { return Lifecycle().ignore_all_changes().ignore_changes({"ami"}); }, {"drop"}));
 
   const ProviderReference west("aws", "west");
   Module call = Module("m").source("a/b/c").providers({{"aws", west}});

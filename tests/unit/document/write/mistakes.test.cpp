@@ -16,6 +16,7 @@
 #include <tfpp/stream_writer.hpp>
 #include <tfpp/structs.hpp>
 #include <tfpp/tfpp.hpp>
+#include <tfpp/variable_values.hpp>
 #include <tfpp/write_hcl.hpp>
 
 #include <boost/describe/class.hpp>
@@ -24,6 +25,7 @@
 #include <cstddef>
 #include <filesystem>
 #include <functional>
+#include <optional>
 #include <sstream>
 #include <string>
 #include <vector>
@@ -63,6 +65,14 @@ BOOST_AUTO_TEST_CASE(a_reference_in_a_string_names_the_block_the_line_and_the_ca
   const Resource block = Resource("t_r", "a").block("disk", {{"name", slip}});
   BOOST_TEST(says(problem(with_block(block)),
                   {"t_r", "disk.name", line_of(block), "tmpl(", R"(var("env"))", "as_is("}));
+}
+
+BOOST_AUTO_TEST_CASE(the_suggested_call_builds_the_whole_expression) {
+  BOOST_TEST(says(problem(with_input("${t_r.logs.arn}/*")), {R"(expr("t_r.logs.arn"))"}));
+  BOOST_TEST(says(problem(with_input("${module.net.id}")), {R"(expr("module.net.id"))"}));
+  BOOST_TEST(says(problem(with_input("${ lower(var.env) }")), {R"x(expr("lower(var.env)"))x"}));
+  BOOST_TEST(says(problem(with_input(R"(${var.env["a"]})")), {R"x(R"tf(var.env["a"])tf")x"}));
+  BOOST_TEST(says(problem(with_input("${each.key}")), {"each::key"}));
 }
 
 BOOST_AUTO_TEST_CASE(text_that_can_only_be_terraform_throws) {
@@ -114,15 +124,25 @@ BOOST_AUTO_TEST_CASE(a_reference_is_found_wherever_the_text_went) {
     BOOST_TEST(says(problem(with_input(value)), {"var.env"}), value);
     BOOST_TEST(is_written(with_input(as_is(value))), value);
   }
+  BOOST_TEST(!is_written(with_input(tmpl("web-${{var.env}}-{}", var("env")))));
+  BOOST_TEST(is_written(with_input(tmpl("${{aws:userid}}-{}", var("env")))));
   BOOST_TEST(!is_written(Document().add(Variable("a").default_(slip))));
   BOOST_TEST(!is_written(Document().add(Locals{{"a", slip}})));
   BOOST_TEST(!is_written(Document().add(built_in::Data("a").input(slip))));
+  BOOST_TEST(!is_written(Document().add(Terraform().backend("s3", {{"key", slip}}))));
+  BOOST_TEST(rejects([] { return to_json(VariableValues().set("a", slip)); }, {"a (", "as_is("}));
   BOOST_TEST(is_written(Document().add(Variable("a").description(slip))));
 }
 
 BOOST_AUTO_TEST_CASE(a_dollar_before_a_placeholder_throws) {
   BOOST_TEST(says(problem(with_input(tmpl("web-${}", var("env")))), {this_file(), "{}, not ${}"}));
   BOOST_TEST(!is_written(with_input(fn::upper(tmpl("${}", var("env"))))));
+  BOOST_TEST(!is_written(with_input(tmpl("web-${}", std::string("dev")))));
+  BOOST_TEST(!is_written(with_input(tmpl("web-${}", 3))));
+  BOOST_TEST(!is_written(with_input(tmpl("web-${}", tmpl("a{}", var("env"))))));
+  BOOST_TEST(!is_written(with_input(tmpl("web-DB${}", var("env")))));
+  BOOST_TEST(!is_written(with_input({{tmpl("web-${}", "dev"), 1}})));
+  BOOST_TEST(is_written(with_input(tmpl("${{{}}}", var("env")))));
   BOOST_TEST(is_written(with_input(tmpl("$HOME/US${}$", var("env")))));
   BOOST_TEST(is_written(with_input(as_is(tmpl("costs ${}", var("env"))))));
 }
@@ -139,6 +159,38 @@ BOOST_AUTO_TEST_CASE(as_is_changes_nothing_in_the_output) {
   BOOST_TEST(is_written(with_input(fn::upper(as_is(slip)))));
   BOOST_TEST(is_written(with_input(tmpl("{}{}", as_is(slip), var("env")))));
   BOOST_TEST(!is_written(with_input(List{as_is(slip), slip})));
+  BOOST_TEST(to_json(with_input(as_is(std::optional<std::string>()))) ==
+             to_json(with_input(std::nullopt)));
+  BOOST_TEST(is_written(with_input(as_is(std::optional<std::string>(slip)))));
+}
+
+BOOST_AUTO_TEST_CASE(text_that_a_program_puts_into_a_loaded_block_is_examined) {
+  const auto edited = [](const auto& edit) {
+    Document doc =
+        *load(R"({"resource": {"t_r": {"a": {"t": {"k": "$${var.a}"}, "e": "${var.e}"}}}})");
+    doc.edit<Resource>("t_r.a", edit);
+    return doc;
+  };
+  BOOST_TEST(!is_written(edited([](Resource& block) { block.set_in("t.more", slip); })));
+  BOOST_TEST(!is_written(edited([](Resource& block) { block.merge("t", {{"more", slip}}); })));
+  BOOST_TEST(!is_written(edited([](Resource& block) {
+    block.merge("e", {{"more", tmpl("${}", var("a"))}});
+  })));
+  BOOST_TEST(is_written(edited([](Resource& block) { block.merge("t", {{"more", 1}}); })));
+}
+
+BOOST_AUTO_TEST_CASE(a_scope_hides_no_mistake) {
+  const auto scoped = [](const auto& value) {
+    Document doc;
+    Scope db(doc, "db");
+    db.add(Variable("env"), Resource("t_r", "logs"), Output("o").value(value(db)));
+    return problem(doc);
+  };
+  BOOST_TEST(says(scoped([](Scope&) { return "${t_r.logs.id}"; }), {R"(expr("t_r.logs.id"))"}));
+  BOOST_TEST(says(scoped([](Scope& db) { return db.inner(tmpl("${}", var("env"))); }), {"${}"}));
+  BOOST_TEST(says(scoped([](Scope& db) { return db.inner(tmpl("{}{}", slip, var("env"))); }),
+                  {"never evaluates"}));
+  BOOST_TEST(says(scoped([](Scope&) { return "${user.name}"; }), {"nothing"}));
 }
 
 BOOST_AUTO_TEST_CASE(editing_keeps_apart_what_is_meant_and_what_is_not) {
@@ -191,7 +243,10 @@ BOOST_AUTO_TEST_CASE(every_way_of_writing_throws_and_leaves_no_file) {
       [&] { doc.save(folder.path() / "main.tf.json"); },
       [&] { doc.save(folder.path() / "main.tf"); },
       [&] { write_chunks(doc, discard); },
-      [&] { StreamWriter(discard).add(Resource("t_r", "a").set("input", slip)); },
+      [&] {
+        StreamWriter out(discard);
+        out.add(Resource("t_r", "a").set("input", slip));
+      },
       [&] { static_cast<void>(Project().add(Root("app").add(doc)).save(folder.path())); }};
   for (const auto& way : ways) BOOST_TEST(rejects(way, {"t_r", "var.env"}));
   BOOST_TEST(std::filesystem::is_empty(folder.path()));
@@ -209,6 +264,10 @@ BOOST_AUTO_TEST_CASE(a_value_for_a_template_is_examined_too) {
   const Document model = with_input(var("env"));
   BOOST_TEST(rejects([&] { return render_template(model, {{"env", slip}}); }, {"as_is("}));
   BOOST_TEST(is_written(render_template(model, {{"env", as_is(slip)}})));
+  Document joined = with_input(tmpl("a{}", var("env")));
+  BOOST_TEST(is_written(render_template(joined, {{"env", as_is(slip)}})));
+  fill_variables(joined, {{"env", as_is(slip)}});
+  BOOST_TEST(is_written(joined));
 }
 
 BOOST_AUTO_TEST_CASE(checking_comparing_and_printing_still_work) {
@@ -233,6 +292,8 @@ BOOST_AUTO_TEST_CASE(the_converter_to_cpp_writes_as_is_only_where_it_is_needed) 
   const std::string code = to_cpp(with_input(as_is(List{"${HOME}", slip})));
   BOOST_TEST(says(code, {R"("${HOME}")", R"(as_is("web-${var.env}"))"}));
   BOOST_TEST(code.find("as_is") == code.rfind("as_is"));
+  BOOST_TEST(says(to_cpp(with_input(as_is(Object{{slip, 1}}))), {"as_is(Object{"}));
+  BOOST_TEST(says(to_cpp(with_input(as_is(tmpl("a${}", var("env"))))), {"as_is(tmpl("}));
 }
 
 BOOST_AUTO_TEST_CASE(a_string_key_that_is_compared_with_a_number_throws) {
@@ -293,6 +354,29 @@ BOOST_AUTO_TEST_CASE(equal_data_sources_are_not_ambiguous) {
   };
   BOOST_TEST(says(to_json(scoped("debian")), {"${data.t_d.db_base.id}"}));
   BOOST_TEST(!is_written(scoped("ubuntu")));
+}
+
+BOOST_AUTO_TEST_CASE(data_sources_that_refer_to_equal_ones_are_equal_too) {
+  const auto component = [](const char* account) {
+    const Data caller = Data("t_d", "caller").set("name", account);
+    const Data policy = Data("t_d", "policy").set("id", caller.attr("id"));
+    return Document().add(caller, policy, Output("o").value(policy.attr("json")));
+  };
+  const auto scoped = [&](const char* account) {
+    Document doc = component("a");
+    Scope(doc, "db").add(component(account));
+    return doc;
+  };
+  BOOST_TEST(is_written(scoped("a")));
+  BOOST_TEST(!is_written(scoped("b")));
+}
+
+BOOST_AUTO_TEST_CASE(a_component_counts_as_added_after_inner) {
+  Document doc;
+  Document component = Document().add(Variable("a"));
+  Scope db(doc, "db");
+  db.add(db.inner(component));
+  BOOST_TEST(rejects([&] { component.add(Variable("b")); }, {"already been added"}));
 }
 
 BOOST_AUTO_TEST_CASE(inner_settles_all_references_of_a_component) {

@@ -53,12 +53,13 @@ TFPP_INLINE Expr replace_references(const Expr& e,
   }
   if (done == 0) return e;
   out.append(view.text.substr(done));
-  if (view.is_template) return template_expr(out);
-  const Expr result = expr(out);
+  const Expr parsed = view.is_template ? template_expr(out) : expr(out);
+  ExprView result = parsed.view();
+  result.suspects = view.suspects;
   // Only the precedence shows that a splat is closed.
-  return view.precedence < result.view().precedence
-             ? Expr(ExprView{result.view().text, view.precedence})
-             : result;
+  if (!view.is_template && view.precedence < result.precedence)
+    result = {result.text, view.precedence, false, view.suspects};
+  return Expr(result);
 }
 
 }  // namespace detail

@@ -22,7 +22,9 @@ struct Suspect {
   static constexpr Suspects text = 0xC740;
   /// It may use `each`, or the iterator of a `dynamic` block.
   static constexpr Suspects iterator = 0xC780;
-  static constexpr Suspects any = text | iterator;
+  /// It comes from a format of `tmpl` that has `${}`. That needs no confirmation.
+  static constexpr Suspects dollar = 0xC720;
+  static constexpr Suspects any = text | iterator | dollar;
 };
 
 /// Returns `Suspect::text` if a `${` or `%{` in `text` is followed by a dot within its braces.
@@ -35,6 +37,19 @@ inline Suspects suspects_in(std::string_view text) noexcept {
     }
   }
   return 0;
+}
+
+/// Returns whether the `format` of `tmpl` has a `$` before a placeholder, except in a currency such
+/// as US$ or R$.
+inline bool has_stray_dollar(std::string_view format) noexcept {
+  for (std::size_t at = 0; (at = format.find("${}", at)) != std::string_view::npos; ++at) {
+    const std::size_t word =
+        format.substr(0, at).find_last_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ") + 1;
+    const bool continues_name =
+        word != 0 && std::string_view("-_.").find(format[word - 1]) != std::string_view::npos;
+    if (at == word || at > word + 2 || continues_name) return true;
+  }
+  return false;
 }
 
 }  // namespace tfpp::detail

@@ -123,7 +123,6 @@ TFPP_INLINE void Template::prepare_for_marker(char marker) {
   if (kept == text_.size()) return;
   const detail::text::ShortText run(text_.view().substr(kept));
   text_.truncate(kept);
-  text_.add_flags(detail::Suspect::text);
   text_ += "${\"";
   text_ += run.view();
   text_ += "\"}";
@@ -219,6 +218,10 @@ TFPP_INLINE Expr format_template(const ParsedFormat& format, const ValueView* va
       !fill_simple_template(ExprWriter::text(result), format.text, format.placeholders, values,
                             count))
     result = fill_template(format.text, format.is_plain, values, format.where);
+  if (format.is_plain) return result;
+  // The pieces between the braces show neither `${{var.env}}` nor `${}`.
+  ExprWriter::text(result).add_flags(suspects_in(format.text));
+  if (has_stray_dollar(format.text)) ExprWriter::text(result).add_flags(Suspect::dollar);
   return result;
 }
 

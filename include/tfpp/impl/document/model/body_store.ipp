@@ -48,23 +48,24 @@ struct AddedAs {
 };
 
 TFPP_INLINE void note_added(BodyStore& body, const Addition& addition) {
-  if (!body.is_block())
+  const bool is_block = body.is_block();
+  if (body.alive_.note_added() && !is_block)
     body.added_as_.ensure<AddedAs>() = {std::string(addition.type), addition.where};
-  body.alive_.note_added();
 }
 
 TFPP_NOINLINE TFPP_COLD TFPP_INLINE void BodyStore::fail_change() const {
   if (is_block()) {
     fail({describe(), " (", to_text(where()),
           "): this block has already been added, so the change would be lost; make the change "
-          "before you add the block, or call edit on the document; to reuse the block, change a "
-          "copy, as in `auto copy = block;`"});
+          "before you add the block, or call document.edit<Block>(address, [](Block& block) "
+          "{...}); for a second block, make a copy with `auto copy = block;`, change it and add "
+          "it"});
   }
   const AddedAs& block = *added_as_.get<AddedAs>();
   fail({"the body of ", block.type, " (", to_text(block.where),
         "): this body has already been added, so the change would be lost; make the change before "
-        "you add the body, or call edit_blocks on its owner; to reuse the body, change a copy, as "
-        "in `Body copy = body;`"});
+        "you add the body, or call edit_blocks on its owner; for a second block, make a copy with "
+        "`Body copy = body;`, change it and pass it on"});
 }
 
 TFPP_INLINE BodyStore::BodyStore(const grammar::BlockType& row, const Name& type, Labels labels,

@@ -143,6 +143,18 @@ class TapeBuilder {
     write_node(tape_.bytes_at(at), node);
   }
 
+  /// Clears the suspects of `value`, which is on this tape, and of all its parts.
+  void clear_suspects(ValueRef value) noexcept {
+    if (value.is_text() || value.is_expression()) set_suspects(tape_.offset_of(value), 0);
+    for (const ValueRef part : value.parts()) clear_suspects(part);
+  }
+  void clear_suspects(Items items) noexcept {
+    for (const ItemRef item : items) {
+      if (const BlockRef nested = item.as_block()) clear_suspects(nested.items());
+      if (const ArgumentRef argument = item.as_argument()) clear_suspects(argument.value());
+    }
+  }
+
   void set_in_array(std::size_t at, bool is_in_array) noexcept {
     (is_in_array ? add_flag : remove_flag)(tape_.bytes_at(at), BlockFlag::in_array);
   }

@@ -158,19 +158,10 @@ TFPP_INLINE StoredList::StoredList(std::initializer_list<ValueView> elements) {
 }
 
 }  // namespace detail
-namespace detail {
-
-inline void clear_suspects(Tape& tape, ValueRef value) noexcept {
-  if (value.is_text() || value.is_expression())
-    TapeBuilder(tape).set_suspects(tape.offset_of(value), 0);
-  for (const ValueRef part : value.parts()) clear_suspects(tape, part);
-}
-
-}  // namespace detail
 
 TFPP_INLINE Value as_is(const ValueView& value) {
   Value out(value);
-  if (!out.tape_.empty()) detail::clear_suspects(out.tape_, out.node());
+  if (!out.tape_.empty()) detail::TapeBuilder(out.tape_).clear_suspects(out.node());
   return out;
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/model/emptied_blocks.hpp>
 #include <tfpp/impl/document/model/ignore_comments.hpp>
@@ -18,21 +19,9 @@
 
 namespace tfpp::detail {
 
-/// Returns the advice for a string that refers to `address`.
-inline std::string advice_on_reference(std::string_view address) {
-  const std::string_view word = address.substr(0, address.find('.'));
-  const std::string_view name = address.substr(word.size() + 1);
-  const AddressRoot* const root = find_address_root(word);
-  const bool is_constant = root != nullptr && root->block == nullptr;
-  const bool has_function = root != nullptr && !is_constant && root->names == 1;
-  const std::string code = is_constant    ? joined({word, "::", name})
-                           : has_function ? joined({word, "(\"", name, "\")"})
-                                          : joined({"expr(\"", address, "\")"});
-  return joined({"A string refers to ", address,
-                 ", but Terraform never evaluates a C++ string. To insert a value, write "
-                 "tmpl(\"...{}...\", ",
-                 code, "). If you mean this text, wrap the value in as_is(...)."});
-}
+inline constexpr std::string_view advice_on_dollar =
+    "The result has a literal $ before the inserted value, because the placeholder of tmpl is {}, "
+    "not ${}. Remove the $, or write as_is(tmpl(...)) if you mean it.";
 
 /// Examines the suspect strings and expressions of one top-level block.
 class SuspectSearch {
@@ -40,15 +29,10 @@ class SuspectSearch {
   SuspectSearch(BlockRef block, IsDeclared is_declared, FunctionRef<void(const Mistake&)> found)
       : block_(block), is_declared_(is_declared), found_(found), iterators_(block) {}
 
-  /// @param is_built whether the program has built a block around `items`
-  void search(Items items, bool is_built) {
+  void search(Items items) {
     for (const ItemRef item : items) {
-      if (const BlockRef nested = item.as_block())
-        search(nested.items(), is_built || nested.is_built());
-      // The library also encodes text again when it edits a loaded argument.
-      if (const ArgumentRef argument = item.as_argument();
-          argument && (is_built || argument.is_built()))
-        search(argument, argument.value());
+      if (const BlockRef nested = item.as_block()) search(nested.items());
+      if (const ArgumentRef argument = item.as_argument()) search(argument, argument.value());
     }
   }
 
@@ -57,17 +41,13 @@ class SuspectSearch {
     for (const ValueRef part : value.parts()) search(argument, part);
     if (!value.is_text() && !value.is_expression()) return;
     if (value.is_suspected_of(Suspect::iterator)) check_iterators(value);
+    if (value.is_suspected_of(Suspect::dollar)) report("stray-dollar", value, advice_on_dollar);
     if (!value.is_suspected_of(Suspect::text)) return;
     if (argument.reading() == grammar::Reading::all_or_relative_traversals)
       return check_ignored(value);
     if (!takes_data(argument.reading())) return;
-    if (const std::string address = address_in_text_of(value, is_declared_); !address.empty())
-      report("reference-in-text", value, advice_on_reference(address));
-    if (value.is_expression() && has_stray_dollar(value.text()))
-      report(
-          "stray-dollar", value,
-          "The result has a literal $ before the inserted value, because the placeholder of tmpl "
-          "is {}, not ${}. Remove the $, or write as_is(tmpl(...)) if you mean it.");
+    if (const std::string native = expression_in_text_of(value, is_declared_); !native.empty())
+      report("reference-in-text", value, advice_on_reference(native));
   }
 
   void check_ignored(ValueRef entry) const {
@@ -154,7 +134,7 @@ inline void find_suspects(ModuleDocuments module, const Document& file,
   for (const BlockTree::Entry& entry : tree_of(file).entries()) {
     const BlockRef block = block_of(file, entry);
     if (block.items().may_hold_marks_or_suspects())
-      SuspectSearch(block, is_declared, found).search(block.items(), block.is_built());
+      SuspectSearch(block, is_declared, found).search(block.items());
   }
 }
 
@@ -210,11 +190,23 @@ TFPP_INLINE std::source_location line_around(ItemRef item, NodeRef node) noexcep
   fail_mistake(mistake);
 }
 
-TFPP_INLINE void reject_mistakes(ModuleDocuments module) { find_mistakes(module, &fail_in_file); }
+/// Throws `Error` for a mistake in the values of a variable file, which are in no block.
+inline void check_values_of(const Document& file) {
+  for (const ArgumentRef value : header_of(file).items().arguments()) {
+    reject_references_in_text(
+        joined({"the value of ", value.name(), " (", to_text(value.where()), ")"}), value.value());
+  }
+}
+
+TFPP_INLINE void reject_mistakes(ModuleDocuments module) {
+  find_mistakes(module, &fail_in_file);
+  for (const Document* const file : module) check_values_of(*file);
+}
 
 TFPP_INLINE void check_writable(const Document& document) {
   const Document* const module[] = {&document};
   find_mistakes(module, &fail_in_file, /*has_suspects=*/check_unmarked(document));
+  check_values_of(document);
 }
 
 inline void fail_unless_silenced(const Mistake& mistake) {
@@ -239,7 +231,7 @@ TFPP_INLINE void check_writable(BlockRef block) {
   find_emptied_in(block, reject);
   if (!block.items().may_hold_marks_or_suspects()) return;
   const auto is_declared = &declares_nothing;
-  SuspectSearch(block, is_declared, reject).search(block.items(), block.is_built());
+  SuspectSearch(block, is_declared, reject).search(block.items());
 }
 
 TFPP_INLINE void reject_suspects(const Document& document) {
@@ -250,10 +242,11 @@ TFPP_INLINE void reject_suspects(const Document& document) {
 
 TFPP_INLINE void reject_references_in_text(std::string_view call, ValueRef values) {
   for (const ValueRef part : values.parts()) reject_references_in_text(call, part);
-  if ((!values.is_text() && !values.is_expression()) || !values.is_suspected_of(Suspect::text))
-    return;
-  if (const std::string address = address_in_text_of(values, &declares_nothing); !address.empty())
-    fail({call, ": ", advice_on_reference(address)});
+  if (!values.is_text() && !values.is_expression()) return;
+  if (values.is_suspected_of(Suspect::dollar)) fail({call, ": ", advice_on_dollar});
+  if (!values.is_suspected_of(Suspect::text)) return;
+  if (const std::string native = expression_in_text_of(values, &declares_nothing); !native.empty())
+    fail({call, ": ", advice_on_reference(native)});
 }
 
 }  // namespace tfpp::detail

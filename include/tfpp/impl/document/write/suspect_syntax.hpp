@@ -4,6 +4,7 @@
 #include <tfpp/api/expr/native.hpp>
 #include <tfpp/api/expr/visit.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
+#include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/document/tape/cursor.hpp>
 #include <tfpp/impl/language/grammar/address_words.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
@@ -32,8 +33,8 @@ struct LeadingNames {
 
   /// Returns the address, without any attribute of the object.
   [[nodiscard]] std::string address() const {
-    return joined({names[0], ".", names[1], address_size(root) == 3 ? "." : "",
-                   address_size(root) == 3 ? names[2] : ""});
+    const bool has_third = address_size(root) == 3;
+    return joined({names[0], ".", names[1], has_third ? "." : "", has_third ? names[2] : ""});
   }
 
   std::string_view names[3];
@@ -59,39 +60,36 @@ inline bool is_certainly_terraform(const LeadingNames& start, IsDeclared is_decl
          grammar::has_word(start.root->attributes, start.names[1]);
 }
 
-/// Returns the first address in `native` if that is an expression, and all its references are
-/// certainly Terraform's. Otherwise returns an empty string.
-inline std::string first_terraform_address(std::string_view native, IsDeclared is_declared) {
-  // Text that is serialized JSON has backslashes before the quotes of an expression.
-  std::string unescaped;
-  for (const char c : native)
-    if (c != '\\') unescaped += c;
-  const ParsedSyntax parsed = parse_expression(unescaped);
-  if (!parsed.ok()) return {};
-  std::string first;
+/// Returns whether `native` is an expression with references, which are all certainly Terraform's.
+inline bool refers_to_terraform(std::string_view native, IsDeclared is_declared) {
+  const ParsedSyntax parsed = parse_expression(native);
+  if (!parsed.ok()) return false;
   std::string loop_variables;
+  bool has_own = false;
   bool has_foreign = false;
   for_each_node(parsed.tree(), [&](const SyntaxNode& node) {
     if (node.kind() == SyntaxKind::name) (loop_variables += node.text()) += ' ';
     if (node.kind() != SyntaxKind::reference || grammar::has_word(loop_variables, node.text()))
       return;
-    const LeadingNames start(node);
-    has_foreign = has_foreign || !is_certainly_terraform(start, is_declared);
-    if (first.empty()) first = start.address();
+    (is_certainly_terraform(LeadingNames(node), is_declared) ? has_own : has_foreign) = true;
   });
-  if (has_foreign) first.clear();
-  return first;
+  return has_own && !has_foreign;
 }
 
-/// Returns the address that an interpolation in the literal `text` refers to, or an empty string.
-inline std::string address_in_literal(std::string_view text, IsDeclared is_declared) {
-  std::string address;
+/// Returns the first interpolated expression in the literal `text` that refers to Terraform's
+/// objects, or an empty string.
+inline std::string expression_in_literal(std::string_view text, IsDeclared is_declared) {
+  std::string found;
   find_interpolation(text, [&](std::string_view inner) {
-    if (inner.find('.') != std::string_view::npos)
-      address = first_terraform_address(inner, is_declared);
-    return !address.empty();
+    if (inner.find('.') == std::string_view::npos) return false;
+    inner = inner.substr(0, inner.find_last_not_of(' ') + 1).substr(inner.find_first_not_of(' '));
+    // Text that is serialized JSON has backslashes before the quotes of an expression.
+    for (const char c : inner)
+      if (c != '\\') found += c;
+    if (!refers_to_terraform(found, is_declared)) found.clear();
+    return !found.empty();
   });
-  return address;
+  return found;
 }
 
 inline ParsedSyntax syntax_of(ValueRef expression) {
@@ -99,38 +97,44 @@ inline ParsedSyntax syntax_of(ValueRef expression) {
                                   : parse_expression(expression.text());
 }
 
-/// Like `address_in_literal`, for a string, or for all literal text in an expression.
-inline std::string address_in_text_of(ValueRef value, IsDeclared is_declared) {
+/// Like `expression_in_literal`, for a string, or for all literal text in an expression.
+inline std::string expression_in_text_of(ValueRef value, IsDeclared is_declared) {
   if (value.is_text())
-    return value.is_verbatim() ? std::string() : address_in_literal(value.text(), is_declared);
-  std::string address;
+    return value.is_verbatim() ? std::string() : expression_in_literal(value.text(), is_declared);
+  std::string found;
   if (const ParsedSyntax parsed = syntax_of(value); parsed.ok()) {
     for_each_node(parsed.tree(), [&](const SyntaxNode& node) {
-      if (address.empty() && node.kind() == SyntaxKind::text)
-        address = address_in_literal(node.text(), is_declared);
+      if (found.empty() && node.kind() == SyntaxKind::text)
+        found = expression_in_literal(node.text(), is_declared);
     });
   }
-  return address;
+  return found;
+}
+
+/// Returns the C++ code that builds the Terraform expression `native`.
+inline std::string code_for(std::string_view native) {
+  const std::string_view word = native.substr(0, native.find('.'));
+  const std::string_view name = native.substr(word.size() + 1);
+  const AddressRoot* const root = text::is_identifier(name) ? find_address_root(word) : nullptr;
+  if (root != nullptr && root->block == nullptr) return joined({word, "::", name});
+  if (root != nullptr && root->names == 1) return joined({word, "(\"", name, "\")"});
+  if (native.find('"') == std::string_view::npos) return joined({"expr(\"", native, "\")"});
+  return joined({"expr(R\"tf(", native, ")tf\")"});
+}
+
+inline std::string advice_on_reference(std::string_view native) {
+  return text::printable(
+      joined({"A string contains the expression ", native,
+              ", but Terraform never evaluates a C++ string. To insert its value, write "
+              "tmpl(\"...{}...\", ",
+              code_for(native), "). If you mean this text, wrap the whole value in as_is(...)."}));
 }
 
 /// Returns whether a reference in a string would be a mistake here. The other positions hold prose,
 /// such as the description of a variable, or reject template markers by themselves.
 constexpr bool takes_data(grammar::Reading reading) noexcept {
-  return is_live(reading) || reading == grammar::Reading::literal_data;
-}
-
-/// Returns whether an expression has a literal `$` just before an interpolation.
-inline bool has_stray_dollar(std::string_view text) noexcept {
-  // This is how a template keeps a literal dollar sign from escaping the next interpolation.
-  constexpr std::string_view dollar = R"(${"$"}${)";
-  for (std::size_t at = 0; (at = text.find(dollar, at)) != std::string_view::npos; ++at) {
-    // As in US$ and R$.
-    const std::size_t capitals =
-        at - (text.substr(0, at).find_last_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ") + 1);
-    const bool is_currency = capitals == 1 || capitals == 2;
-    if (!is_currency) return true;
-  }
-  return false;
+  return is_live(reading) || reading == grammar::Reading::literal_data ||
+         reading == grammar::Reading::backend_argument;
 }
 
 /// Says how to correct an `entry` of `ignore_changes` such as `tags.Name`. For any other entry, the

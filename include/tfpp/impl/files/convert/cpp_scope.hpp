@@ -68,10 +68,10 @@ class CodeScope {
 
   /// Returns whether writing might take a string or expression for a mistake, if C++ builds it.
   [[nodiscard]] bool looks_like_mistake(ValueRef value, grammar::Reading reading) const {
-    if (!block_ || !takes_data(reading)) return false;
-    if (!address_in_text_of(value, is_declared_).empty()) return true;
-    if (value.is_text()) return false;
-    bool is_found = has_stray_dollar(value.text());
+    if (!takes_data(reading)) return false;
+    if (!expression_in_text_of(value, is_declared_).empty()) return true;
+    if (value.is_text() || !block_) return false;
+    bool is_found = false;
     if (const ParsedSyntax parsed = syntax_of(value); parsed.ok()) {
       for_each_node(parsed.tree(), [&](const SyntaxNode& node) {
         is_found = is_found || compares_string_key(node, block_) ||

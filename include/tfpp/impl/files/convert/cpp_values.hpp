@@ -41,12 +41,20 @@ class ValueTranslator {
   [[nodiscard]] std::string value(ValueRef at, grammar::Reading reading,
                                   bool is_braced = true) const {
     if (!at.is_text() && !at.is_expression()) {
-      return structure(at, is_braced, [&](ValueRef part, Part role) {
-        return role == Part::key ? key(part, reading) : value(part, reading, role == Part::braced);
-      });
+      bool has_odd_key = false;
+      for (const MemberRef member : at.members())
+        has_odd_key = has_odd_key ||
+                      (member.key.is_text() && scope_->looks_like_mistake(member.key, reading));
+      const std::string code =
+          structure(at, is_braced && !has_odd_key, [&](ValueRef part, Part role) {
+            return role == Part::key ? key(part, reading)
+                                     : value(part, reading, role == Part::braced);
+          });
+      return has_odd_key ? called("as_is", {code}) : code;
     }
     const std::string code = scalar(at, reading);
-    return scope_->looks_like_mistake(at, reading) ? called("as_is", {code}) : code;
+    const bool has_dollar = at.is_expression() && has_stray_dollar(code);
+    return has_dollar || scope_->looks_like_mistake(at, reading) ? called("as_is", {code}) : code;
   }
 
   /// Returns the elements of a list in bare braces.
@@ -134,8 +142,6 @@ class ValueTranslator {
   }
 
   [[nodiscard]] std::string key(ValueRef at, grammar::Reading reading) const {
-    if (at.is_text() && scope_->looks_like_mistake(at, reading))
-      return called("as_is", {called("to_expr", {literal(at.text())})});
     if (at.is_text()) return literal(at.text());
     // A key is text or an `Expr`, never a block.
     const std::optional<CodeObject> object = scope_->object(at.text());

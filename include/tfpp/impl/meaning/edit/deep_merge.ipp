@@ -121,6 +121,15 @@ inline Value merge_into_expression(const Expr& before, const ValueReader& added)
   return call.followed_by(fn::merge(merged_members({}, added, &before)));
 }
 
+/// Returns `merged` with the suspects of its two sources, which parsing their text has lost.
+inline Value with_suspects_of(const Value& merged, const ValueReader& before,
+                              const ValueReader& added) {
+  const Expr whole = ValueReader(node_of(merged), {}).as_expr();
+  ExprView view = whole.view();
+  view.suspects = before.as_expr().view().suspects | added.as_expr().view().suspects;
+  return view.suspects == whole.view().suspects ? merged : Value(Expr(view));
+}
+
 /// Merges an expression into an object.
 /// @param added yields an object
 /// @param source the same without `try`, for reading its members
@@ -152,7 +161,8 @@ inline Value deep_merge(const ValueReader& before, const ValueReader& added) {
   if (!may_yield_object(before)) return added.to_value();
   if (added.is_object() && is_marked_empty(before) && before.as_expr().view().is_template)
     return with_mark(Object(added));
-  if (added.is_object()) return merge_into_expression(unwrapped(before), added);
+  if (added.is_object())
+    return with_suspects_of(merge_into_expression(unwrapped(before), added), before, added);
   const bool is_merged =
       added.is_expr() && MergeCall(unwrapped(before)).ends_with(unwrapped(added));
   return is_merged ? before.to_value() : added.to_value();

@@ -5,12 +5,16 @@
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/model/emptied_blocks.hpp>
 #include <tfpp/impl/document/write/mistakes.hpp>
+#include <tfpp/impl/document/write/suspect_syntax.hpp>
 #include <tfpp/impl/meaning/edit/inserted_references.hpp>
 #include <tfpp/impl/meaning/edit/rewriter.hpp>
 
+#include <cstddef>
 #include <functional>
 #include <initializer_list>
 #include <map>
+#include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -32,6 +36,7 @@ class ScopeMistakes {
   void check(const Document& file, const BlockTree::Entry& entry) {
     file_ = &file;
     block_ = block_of(file, entry);
+    check_text();
     // For addresses that the block may refer to, another that the program may mean.
     std::multimap<std::string_view, std::string_view> rivals;
     for (const MemberRef note : block_.notes()) {
@@ -60,9 +65,9 @@ class ScopeMistakes {
         report("ambiguous-reference", value,
                {"This refers to ", with_line(used), ", but the program may mean ",
                 with_line(rival->second),
-                ". Write scope.inner(...) or scope.outer(...) around the reference. If a document "
-                "refers "
-                "only to its own blocks, write scope.add(scope.inner(document))."});
+                ". Write scope.inner(...) or scope.outer(...) around each such reference. For a "
+                "whole component, write scope.add(scope.inner(component(scope.outer(parameter)))), "
+                "with outer around every reference that you pass in."});
         rivals.erase(used);
       }
     });
@@ -77,8 +82,7 @@ class ScopeMistakes {
              {"The scope does not declare ", address,
               ", so it added no prefix. If the object was in the scope, Terraform will destroy it; "
               "write scope.inner(...) around the address, or around the whole document. Otherwise "
-              "write "
-              "scope.outer(...)."});
+              "write scope.outer(...)."});
     }
   }
 
@@ -91,14 +95,63 @@ class ScopeMistakes {
          "scope.outer(...)."});
   }
 
+  /// Reports a string with the address that a block had before its scope added the prefix.
+  void check_text() {
+    if (!block_.items().may_hold_marks_or_suspects()) return;
+    const auto is_declared = [&](const LeadingNames& start) {
+      return static_cast<bool>(block_at(start.address()));
+    };
+    const auto was_declared = [&](const LeadingNames& start) {
+      return is_declared(start) || unprefixed_.contains(start.address());
+    };
+    walk_block(block_, [&](const ValuePosition& at) {
+      const ValueRef value = node_of(at.value);
+      if ((!value.is_text() && !value.is_expression()) || !value.is_suspected_of(Suspect::text) ||
+          !takes_data(place_of(at.value).reading))
+        return;
+      const std::string native = expression_in_text_of(value, was_declared);
+      // The search of the whole module reports the others.
+      if (!native.empty() && expression_in_text_of(value, is_declared).empty())
+        report("reference-in-text", value, {advice_on_reference(native)});
+    });
+  }
+
   /// Returns whether both addresses name data sources that read the same, so that either will do.
   bool are_equal_data(std::string_view a, std::string_view b) {
     const BlockRef first = block_at(a);
     const BlockRef second = block_at(b);
-    return first && second && first.row() == grammar::data_block &&
-           second.row() == grammar::data_block && first.label(0) == second.label(0) &&
-           equal_items(BodyStore::copy_of(first), BodyStore::copy_of(second),
-                       /*with_comments=*/false);
+    if (!first || !second || first.row() != grammar::data_block ||
+        second.row() != grammar::data_block || first.label(0) != second.label(0))
+      return false;
+    // The early entry ends a cycle.
+    const auto [known, is_new] = equal_data_.emplace(joined({a, " ", b}), false);
+    if (is_new)
+      known->second = equal_items(with_outer_data(first), with_outer_data(second),
+                                  /*with_comments=*/false);
+    return known->second;
+  }
+
+  /// Returns a copy of `block` that refers to the outer one of any two equal data sources.
+  BodyStore with_outer_data(BlockRef block) {
+    std::map<std::string_view, std::string_view> outer;
+    for (const auto [used, other] : block.notes())
+      if (used.text() != other.text() && are_equal_data(used.text(), other.text()))
+        outer.emplace(used.text(), other.text());
+    const auto replace = [&](std::string_view text, auto... context) {
+      std::string result;
+      std::size_t done = 0;
+      for (const Reference& used : references_in(text, context...)) {
+        const auto other = outer.find(used.address.text());
+        if (other == outer.end()) continue;
+        result.append(text, done, used.begin - done).append(other->second);
+        done = used.end;
+      }
+      return done == 0 ? std::nullopt : std::optional(result.append(text.substr(done)));
+    };
+    Tape tape;
+    const ScopeNotes no_notes;
+    BlockRewriter(tape, replace).write(block, {.notes = &no_notes});
+    return BodyStore::copy_of(tape.cursor<BlockRef>(0));
   }
 
   /// Returns the block that declares `address`, or a null cursor.
@@ -106,9 +159,12 @@ class ScopeMistakes {
     if (address.find('.') == std::string_view::npos) return {};
     if (!is_indexed_) {
       for (const Document* const file : module_) {
-        for (const BlockTree::Entry& entry : tree_of(*file).entries())
-          for (std::string& own : declared_by(block_of(*file, entry)))
-            declared_.emplace(std::move(own), block_of(*file, entry));
+        for (const BlockTree::Entry& entry : tree_of(*file).entries()) {
+          const BlockRef block = block_of(*file, entry);
+          for (std::string& own : declared_by(block)) declared_.emplace(std::move(own), block);
+          for (const auto [known, other] : block.notes())
+            if (other.empty()) unprefixed_.insert(known.text());
+        }
       }
       is_indexed_ = true;
     }
@@ -136,6 +192,8 @@ class ScopeMistakes {
   BlockRef block_{};
   bool is_indexed_ = false;
   std::map<std::string, BlockRef, std::less<>> declared_{};
+  std::set<std::string_view> unprefixed_{};
+  std::map<std::string, bool> equal_data_{};
   InsertedReferences inserted_{};
 };
 

@@ -10,6 +10,7 @@
 #include <tfpp/impl/meaning/fill/render/template_renderer.hpp>
 #include <tfpp/impl/meaning/fill/single_counts.hpp>
 
+#include <cstddef>
 #include <cstdint>
 #include <string_view>
 
@@ -25,6 +26,18 @@ inline ValueReader members_for(std::string_view function, const Value& values) {
   return members;
 }
 
+/// Clears the suspects in the result of filling. Its sources have been examined, and evaluation
+/// cannot tell their loaded text, or that of `as_is`, from a C++ string.
+inline void clear_suspects(Document& filled) {
+  if (!tape_of(filled).items().may_hold_marks_or_suspects()) return;
+  DocumentEditor(filled).rebuild([](BlockRef block, std::uint32_t, Tape& tape) {
+    const std::size_t at = tape.size();
+    tape.append(block);
+    TapeBuilder(tape).clear_suspects(tape.cursor<BlockRef>(at).items());
+    return DocumentEditor::Fate::rewritten;
+  });
+}
+
 }  // namespace detail
 
 TFPP_INLINE Document render_template(const Document& model, const ValueView& values) {
@@ -33,7 +46,9 @@ TFPP_INLINE Document render_template(const Document& model, const ValueView& val
   detail::reject_suspects(model);
   detail::TemplateInputs inputs(model, detail::members_for("render_template", stored));
   const detail::HiddenLibraries hidden;
-  return detail::TemplateRenderer(model, inputs).render();
+  Document rendered = detail::TemplateRenderer(model, inputs).render();
+  detail::clear_suspects(rendered);
+  return rendered;
 }
 
 TFPP_INLINE void fill_variables(Document& document, const ValueView& values) {
@@ -58,6 +73,7 @@ TFPP_INLINE void fill_variables(Document& document, const ValueView& values) {
         return Fate::rewritten;
       });
   added.add_to(document);
+  detail::clear_suspects(document);
 }
 
 TFPP_INLINE void remove_single_counts(Document& document, const RenameOptions& options) {
