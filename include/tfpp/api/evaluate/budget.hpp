@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/access.hpp>
+
 #include <cstddef>
 #include <string_view>
 
@@ -59,6 +61,5 @@ constexpr std::size_t of_text(std::string_view text) noexcept {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/meaning/evaluate/budget.ipp>
 #endif

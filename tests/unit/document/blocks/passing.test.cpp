@@ -50,7 +50,7 @@ BOOST_AUTO_TEST_CASE(add_takes_optionals_and_variants) {
 
 BOOST_AUTO_TEST_CASE(a_vector_of_block_holds_blocks_of_any_class) {
   std::vector<Block> blocks{web()};
-  blocks.push_back(vpc());
+  blocks.push_back(vpc());  // NOLINT(modernize-use-emplace): this tests the implicit conversion.
   BOOST_TEST(to_json(Document().add(blocks)) == both());
   BOOST_TEST(rejects([&] { return blocks[1].set("lifecycle", 1); }, {"lifecycle"}));
 }

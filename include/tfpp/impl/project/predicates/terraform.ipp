@@ -154,7 +154,7 @@ testing::TerraformVerdict try_in_terraform(const Document& document,
       options.program ? options.program : find_terraform();
   if (!program) return without_terraform();
   const TemporaryDirectory scratch;
-  WorkingDirectory copy = Access::make<WorkingDirectory>(*program, scratch, "");
+  auto copy = Access::make<WorkingDirectory>(*program, scratch, "");
   copy.save(options.file, document, options.save);
   TerraformTrial trial(std::move(copy), options.directory, options.run);
   if (!reads_file(*program, options.file, options.run)) {
