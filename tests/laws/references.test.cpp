@@ -73,10 +73,18 @@ class Program {
 
   /// Returns the number of blocks with a wrong reference.
   [[nodiscard]] int judge() const {
-    const std::string text = to_json(doc_);
+    const std::string text = detail::json_to_print(doc_, {});
     const boost::json::value json = boost::json::parse(text);
     const auto address = addresses();
-    const Diagnostics found = check(doc_, {.lint = true});
+    const Diagnostics found = check(doc_);
+    const bool is_ambiguous = std::any_of(found.begin(), found.end(), [](const Diagnostic& one) {
+      return one.rule == "ambiguous-reference";
+    });
+    if (is_ambiguous) {
+      BOOST_CHECK_THROW(static_cast<void>(to_json(doc_)), Error);
+    } else {
+      BOOST_TEST(to_json(doc_) == text);
+    }
     int wrong = 0;
     for (const auto& [id, meant] : users_) {
       const std::string& user = address.at(id);
@@ -256,7 +264,7 @@ int wrong_references(bool is_explicit) {
 
 BOOST_AUTO_TEST_SUITE(reference_law)
 
-BOOST_AUTO_TEST_CASE(lint_reports_every_reference_that_a_scope_takes_over,
+BOOST_AUTO_TEST_CASE(check_reports_every_reference_that_a_scope_takes_over,
                      *tfpp_test::random_test()) {
   BOOST_TEST(wrong_references(false) > 0);
 }

@@ -221,9 +221,9 @@ BOOST_AUTO_TEST_CASE(escapes_what_json_requires_and_no_more) {
 BOOST_AUTO_TEST_CASE(escapes_markers_in_text_and_keys_of_templates) {
   BOOST_TEST(written(Output("o").value({{"${k}", "a ${b} %{c} $${d} $ % $$ {"}})) ==
              R"({"output":{"o":{"value":{"$${k}":"a $${b} %%{c} $$${d} $ % $$ {"}}}})");
-  BOOST_TEST(
-      written(Output("o").value({{var("k"), List{tmpl("${}", var("x")), expr("\"${y}\"")}}})) ==
-      R"({"output":{"o":{"value":{"${var.k}":["${\"$\"}${var.x}","${y}"]}}}})");
+  BOOST_TEST(written(Output("o").value(
+                 {{var("k"), List{as_is(tmpl("${}", var("x"))), expr("\"${y}\"")}}})) ==
+             R"({"output":{"o":{"value":{"${var.k}":["${\"$\"}${var.x}","${y}"]}}}})");
 }
 
 BOOST_AUTO_TEST_CASE(writes_chunks_to_streams_and_callbacks) {

@@ -40,7 +40,7 @@ class LoneFolder {
     ProjectLint lint(assembly_, staging_);
     if (options.lint) lint.check_folder(folder_);
     out.add(enabled(lint.found(), options));
-    return out;
+    return with_mistakes_of(assembly_, std::move(out), options);
   }
 
   [[nodiscard]] const Assembly& assembly() const noexcept { return assembly_; }

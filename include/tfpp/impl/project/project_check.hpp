@@ -186,6 +186,18 @@ inline std::vector<const FolderContent*> outermost_of(const Assembly& assembly,
   return out;
 }
 
+/// Adds the mistakes that would make saving throw to what the check has `found`.
+inline Diagnostics with_mistakes_of(const Assembly& assembly, Diagnostics found,
+                                    const CheckOptions& options) {
+  std::vector<ModuleFile> all;
+  Diagnostics mistakes;
+  for (const auto& [folder, files] : assembly.documents_by_folder()) {
+    mistakes.add(mistakes_in(files));
+    all.insert(all.end(), files.begin(), files.end());
+  }
+  return with_mistakes(std::move(found), enabled(mistakes, options), all);
+}
+
 /// Checks each root with the modules that it calls, and then the modules that no folder calls.
 inline Diagnostics check_project(const Assembly& assembly, const FolderContent& own_files,
                                  const std::vector<Root>& roots,
@@ -231,13 +243,7 @@ inline Diagnostics check_project(const Assembly& assembly, const FolderContent& 
     check_folder(staging.load_folder(module->path), *module);
   if (options.lint)
     out.add(enabled(lint_project({assembly, staging}, roots, modules, called), options));
-  std::vector<ModuleFile> all;
-  Diagnostics mistakes;
-  for (const auto& [folder, files] : assembly.documents_by_folder()) {
-    mistakes.add(mistakes_in(files));
-    all.insert(all.end(), files.begin(), files.end());
-  }
-  return with_mistakes(std::move(out), enabled(mistakes, options), all);
+  return with_mistakes_of(assembly, std::move(out), options);
 }
 
 }  // namespace tfpp::detail

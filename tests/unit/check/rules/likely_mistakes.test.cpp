@@ -158,7 +158,7 @@ BOOST_AUTO_TEST_CASE(finds_interpolations_wherever_text_can_stand) {
   BOOST_TEST(with_env(Variable("name").description(text)) == "");
   BOOST_TEST(with_env(with_input(text).comment("tfpp:ignore reference-in-text")) == "");
   BOOST_TEST(with_env(with_input(1).comment(text)) == "");
-  BOOST_TEST(tfpp::check(Document().add(with_input(text))).empty());
+  BOOST_TEST(tfpp::check(Document().add(with_input(as_is(text)))).empty());
 }
 
 BOOST_AUTO_TEST_CASE(text_with_a_blocks_name_and_attribute_looks_like_a_reference) {

@@ -166,7 +166,7 @@ BOOST_AUTO_TEST_CASE(expr_equal_matches_an_expression_in_any_format) {
 }
 
 BOOST_AUTO_TEST_CASE(literal_matches_a_string_but_not_an_expression) {
-  BOOST_TEST(both("${var.a}", literal("${var.a}")) == "");
+  BOOST_TEST(both(as_is("${var.a}"), literal("${var.a}")) == "");
   BOOST_TEST(both(var("a"), literal("${var.a}")) == R"(v: expected "$${var.a}", found "${var.a}")");
 }
 

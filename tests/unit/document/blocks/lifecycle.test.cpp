@@ -32,8 +32,8 @@ BOOST_AUTO_TEST_CASE(ignores_changes_of_attributes) {
   BOOST_TEST(lifecycle_text(Lifecycle().ignore_changes({"ami"})) ==
              R"({"ignore_changes":["ami"]})");
   BOOST_TEST(lifecycle_text(Lifecycle().ignore_changes(
-                 {"ami", "tags[\"a b\"]", "list[0].x", expr("tags.Name")})) ==
-             R"({"ignore_changes":["ami","tags[\"a b\"]","list[0].x","tags.Name"]})");
+                 {"ami", "tags[\"a b\"]", "list[0].x", expr("disk.size")})) ==
+             R"({"ignore_changes":["ami","tags[\"a b\"]","list[0].x","disk.size"]})");
   BOOST_TEST(lifecycle_text(Lifecycle().ignore_changes(std::vector<std::string>{"ami", "tags"})) ==
              R"({"ignore_changes":["ami","tags"]})");
 }

@@ -22,7 +22,7 @@ BOOST_AUTO_TEST_SUITE(replacement)
 
 BOOST_AUTO_TEST_CASE(a_setter_that_would_drop_elements_throws_and_changes_nothing) {
   Lifecycle tags = Lifecycle().ignore_changes({"tags"});
-  const std::string before = written(Resource("t_r", "a").lifecycle(tags));
+  const std::string before = written(Resource("t_r", "a").lifecycle(Lifecycle(tags)));
   BOOST_TEST(rejects([&] { tags.ignore_changes({"ami"}); },
                      {"lifecycle", line_of(tags), this_file(), "erase(\"ignore_changes\")"}));
   BOOST_TEST(written(Resource("t_r", "a").lifecycle(tags)) == before);

@@ -62,12 +62,12 @@ BOOST_AUTO_TEST_CASE(a_scope_refuses_to_move_one_address_to_two) {
   const Document model = native("resource \"a\" \"b\" {}\nmoved {\nfrom = a.old\nto = a.b\n}");
   Document doc;
   Scope(doc, "x").add(model);
-  const std::string before = to_hcl(doc);
+  const Document before = doc;
   BOOST_CHECK_EXCEPTION(Scope(doc, "y").add(model), Error, [](const Error& error) {
     return std::string(error.what())
         .starts_with("cannot move a.old both to a.x_b, at main.tf, and to a.y_b, at main.tf: ");
   });
-  BOOST_TEST(to_hcl(doc) == before);
+  BOOST_TEST((doc == before));
 }
 
 BOOST_AUTO_TEST_CASE(a_scope_accepts_moves_that_do_not_conflict) {

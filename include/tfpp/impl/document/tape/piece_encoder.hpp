@@ -104,7 +104,11 @@ class PieceEncoder {
           name.text, name.is_template ? Lexer::Start::template_text : Lexer::Start::expression);
       const SyntaxKind kind = parsed.ok() ? parsed.tree().root().kind() : SyntaxKind::template_text;
       if (kind == SyntaxKind::text) {
-        text(parsed.tree().root().text(), false, name.suspects != 0);
+        const std::size_t at = tape_.size();
+        text(parsed.tree().root().text(), false, /*finds_suspects=*/false);
+        Node node = read_node(tape_.bytes_at(at));
+        node.aux = name.suspects;
+        write_node(tape_.bytes_at(at), node);
         return text::hash(parsed.tree().root().text());
       }
       if (name.is_template && kind != SyntaxKind::template_text) {

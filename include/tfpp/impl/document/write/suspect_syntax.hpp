@@ -84,8 +84,10 @@ inline std::string expression_in_literal(std::string_view text, IsDeclared is_de
     if (inner.find('.') == std::string_view::npos) return false;
     inner = inner.substr(0, inner.find_last_not_of(' ') + 1).substr(inner.find_first_not_of(' '));
     // Text that is serialized JSON has backslashes before the quotes of an expression.
-    for (const char c : inner)
-      if (c != '\\') found += c;
+    for (const char c : inner) {
+      while (c == '"' && found.ends_with('\\')) found.pop_back();
+      found += c;
+    }
     if (!refers_to_terraform(found, is_declared)) found.clear();
     return !found.empty();
   });
