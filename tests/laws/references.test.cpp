@@ -121,7 +121,7 @@ class Program {
 
   [[nodiscard]] std::map<std::string, std::string> addresses() const {
     std::map<std::string, std::string> out;
-    index(boost::json::parse(to_json(doc_)), "", out);
+    index(boost::json::parse(detail::json_to_print(doc_, {})), "", out);
     return out;
   }
 
