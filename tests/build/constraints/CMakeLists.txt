@@ -46,6 +46,9 @@ if(TARGET fixtures)
   set(generated ${PROJECT_BINARY_DIR}/tests/tfpp_generated)
   tfpp_add_constraints(generated.fail.cpp FLAGS -I${generated} -Werror=deprecated-declarations
     -DFIXTURES=${generated}/fixtures/common.hpp -DNETWORK=${generated}/network/common.hpp)
+  add_test(NAME constraints/designators COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/with_clang.sh designators.cpp
+    -DTFPP_SEPARATE_COMPILATION -I${generated} -DFIXTURES=${generated}/fixtures/common.hpp)
+  set_tests_properties(constraints/designators PROPERTIES LABELS constraints SKIP_RETURN_CODE 77)
 endif()
 
 # Views of temporaries: only clang warns.
@@ -57,7 +60,8 @@ else()
 endif()
 
 # This one finds clang by itself, so it also runs in a build with g++.
-add_test(NAME constraints/lifetimes COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lifetimes.sh -DTFPP_SEPARATE_COMPILATION)
+add_test(NAME constraints/lifetimes COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/with_clang.sh lifetimes.cpp
+  -DTFPP_SEPARATE_COMPILATION)
 set_tests_properties(constraints/lifetimes PROPERTIES LABELS constraints SKIP_RETURN_CODE 77)
 add_test(NAME constraints/twins COMMAND ${PROJECT_SOURCE_DIR}/scripts/generate/twins.py --check)
 add_test(NAME constraints/repeated_marks COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/repeated_marks.py)

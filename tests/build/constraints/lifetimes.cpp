@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// What a program keeps of a temporary. lifetimes.sh compiles this file; it is never run.
+// What a program keeps of a temporary. with_clang.sh compiles this file; it is never run.
 #include <tfpp/diff.hpp>
 #include <tfpp/evaluate.hpp>
 #include <tfpp/plan.hpp>

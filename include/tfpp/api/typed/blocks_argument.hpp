@@ -66,7 +66,8 @@ namespace typed {
 template <const char* Name, class C, unsigned Flags = 0, class Owner = void>
 class Blocks : public detail::PendingBlocks {
   /// As in `Argument`.
-  static constexpr bool is_alone = (Flags & (overloaded | designated)) == 0;
+  static constexpr bool is_alone =
+      (Flags & (overloaded | designated)) == 0 && detail::AdvisedType<Object<C>>;
 
  public:
   template <class Other>
