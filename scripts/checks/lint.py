@@ -21,7 +21,7 @@ UNLINTED = Path("scripts/checks/unlinted_files.txt")
 # Copies of what a release shipped, and what was generated from one. Only upgrade steps change them.
 FROZEN = re.compile(r"tests/docs/released/")
 CXX_FLAGS = ["-std=c++20", "-Iinclude", "-Isrc", "-Itests", "-Ibuild/tidy/tests/tfpp_generated",
-             "-Itests/stored/data", "-Itests/docs/released/generated/classes",
+             "-Ibenchmarks", "-Itests/stored/data", "-Itests/docs/released/generated/classes",
              "-DBOOST_TEST_DYN_LINK", "-DTFPP_SEPARATE_COMPILATION", "-DTFPP_TEST_HAS_FUNCTIONS=1",
              '-DTFPP_TESTS=""', '-DTFPP_DOCS=""', '-DTFPP_COMMAND=""', '-DGUARD_SCHEMAS=""']
 LIBRARY_FOLDERS = ("core", "files", "functions", "project")

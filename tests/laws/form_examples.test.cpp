@@ -192,7 +192,7 @@ BOOST_AUTO_TEST_CASE(provider_meta_with_an_object_differs_from_one_with_a_list) 
   const auto meta = [](const std::string& value) {
     return from_hcl("terraform {\n  provider_meta \"aws\" {\n    m = " + value + "\n  }\n}\n");
   };
-  BOOST_CHECK_THROW(meta("[{ a = 1 }]").add(meta("{ a = 1 }")), Error);
+  BOOST_CHECK_THROW(static_cast<void>(meta("[{ a = 1 }]").add(meta("{ a = 1 }"))), Error);
   BOOST_TEST(equal(meta("{ a = 1 }").add(meta("{ a = 1 }")), meta("{ a = 1 }")));
 }
 

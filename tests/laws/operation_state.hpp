@@ -71,8 +71,7 @@ struct OperationState {
   }
 
   tfpp::Value value() {
-    const tfpp::Value plain =
-        value_of(one_in(4) ? random.pick(expressions) : random.pick(literals));
+    tfpp::Value plain = value_of(one_in(4) ? random.pick(expressions) : random.pick(literals));
     if (!one_in(16)) return plain;
     const tfpp::List with_text{plain, "${var.env}"};
     return one_in(2) ? tfpp::as_is(with_text) : tfpp::Value(with_text);

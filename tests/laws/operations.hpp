@@ -278,7 +278,7 @@ inline constexpr Operation table[] = {
      s.replace(Document(s.document).comment("First.").erase_comments("ab").erase(s.address()));
    }},
   {"a change after add", [](S& s) {
-     Block block = s.block().copy<Block>();
+     auto block = s.block().copy<Block>();
      print(Document().add(block), Block(block).set("added", s.value()));
      if (s.one_in(2)) block.set("added", s.value());
    }},

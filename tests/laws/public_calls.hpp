@@ -24,7 +24,9 @@ class PublicCalls {
  private:
   /// Splits the header into words and single characters, without comments, literals and directives.
   PublicCalls(const std::string& text, const Names& types) : types_(&types) {
-    const auto is_word = [](unsigned char c) { return std::isalnum(c) != 0 || c == '_'; };
+    const auto is_word = [](char c) {
+      return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_';
+    };
     for (std::size_t at = 0, end = 1; at < text.size(); at = end++) {
       if (text[at] == '#' || text.compare(at, 2, "//") == 0) {
         while (end < text.size() && (text[end] != '\n' || text[end - 1] == '\\')) ++end;

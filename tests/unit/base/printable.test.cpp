@@ -28,7 +28,7 @@ BOOST_AUTO_TEST_CASE(errors_escape_the_input_that_they_quote) {
     return message.find(R"(a\u001b[2J\n)") != std::string::npos && printable(message) == message;
   };
   BOOST_CHECK_EXCEPTION(tfpp::Resource("a", name), tfpp::Error, is_escaped);
-  BOOST_CHECK_EXCEPTION(tfpp::Lifecycle().set(name, 1), tfpp::Error, is_escaped);
+  BOOST_CHECK_EXCEPTION(static_cast<void>(tfpp::Lifecycle().set(name, 1)), tfpp::Error, is_escaped);
   BOOST_CHECK_EXCEPTION(static_cast<void>(tfpp::var(name)), tfpp::Error, is_escaped);
 }
 

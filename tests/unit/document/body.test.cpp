@@ -301,8 +301,8 @@ BOOST_AUTO_TEST_CASE(block_in_list_always_writes_a_list) {
   BOOST_TEST(body_text(Body{{"r", Object{{"a", 1}}}}.block_in_list("r", {})) ==
              R"({"r":[{"a":1},{}]})");
   BOOST_TEST(body_text(Body{{"r", nullptr}}.block_in_list("r", {})) == R"({"r":[{}]})");
-  BOOST_CHECK_THROW(Body().block("r", {}).block_in_list("r", {}), Error);
-  BOOST_CHECK_THROW((Body{{"r", "x"}}.block_in_list("r", {})), Error);
+  BOOST_CHECK_THROW(static_cast<void>(Body().block("r", {}).block_in_list("r", {})), Error);
+  BOOST_CHECK_THROW(static_cast<void>(Body{{"r", "x"}}.block_in_list("r", {})), Error);
 }
 
 BOOST_AUTO_TEST_CASE(nested_blocks_can_contain_blocks) {
@@ -430,7 +430,8 @@ BOOST_AUTO_TEST_CASE(rejects_an_iterator_that_shadows_or_follows_the_content) {
         {"dynamic \"a\"", this_file(), "iterator() before content()"}));
   }
   BOOST_CHECK_NO_THROW(filled.iterator("a"));
-  BOOST_CHECK_NO_THROW(Dynamic("a").content({{"k", Iterator("it").key}}).iterator("it"));
+  BOOST_CHECK_NO_THROW(
+      static_cast<void>(Dynamic("a").content({{"k", Iterator("it").key}}).iterator("it")));
 }
 
 BOOST_AUTO_TEST_CASE(requires_one_content_block_and_a_valid_iterator) {

@@ -501,8 +501,8 @@ BOOST_AUTO_TEST_CASE(every_way_of_nesting_is_limited) {
   BOOST_TEST(json_of(deepest) == std::string(1000, '[') + '1' + std::string(1000, ']'));
   BOOST_CHECK_EXCEPTION(List{deepest}, Error, too_deep);
   BOOST_CHECK_EXCEPTION((Value{{"a", deepest}}), Error, too_deep);
-  BOOST_CHECK_EXCEPTION(List{}.add(deepest), Error, too_deep);
-  BOOST_CHECK_EXCEPTION(Object().set("a", deepest), Error, too_deep);
+  BOOST_CHECK_EXCEPTION(static_cast<void>(List{}.add(deepest)), Error, too_deep);
+  BOOST_CHECK_EXCEPTION(static_cast<void>(Object().set("a", deepest)), Error, too_deep);
   BOOST_CHECK_EXCEPTION(Value(std::vector{deepest}), Error, too_deep);
   const auto open = [](ValueSink& sink) {
     for (int i = 0; i < 1001; ++i) sink.begin_list();

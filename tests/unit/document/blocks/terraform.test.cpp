@@ -262,7 +262,7 @@ BOOST_AUTO_TEST_CASE(rejects_a_malformed_provider_source) {
                        {this_file(), source, "[HOST/][NAMESPACE/]TYPE"}));
   }
   for (const char* source : {"aws", "Acme/Kafka", "example.com:8443/a-b/c", "${var.my_org}/x"})
-    BOOST_CHECK_NO_THROW(Terraform().required_provider("x", {.source = source}));
+    BOOST_CHECK_NO_THROW(static_cast<void>(Terraform().required_provider("x", {.source = source})));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -173,7 +173,8 @@ BOOST_AUTO_TEST_CASE(new_data_replaces_loaded_blocks) {
   check_same_texts(group().block("ingress", {}).set_arguments(request("[]")),
                    group().set_arguments(request("[]")));
   BOOST_CHECK_THROW(
-      Resource("aws_instance", "a").block("disk", {}).set_arguments(parse(R"({"disk": []})")),
+      static_cast<void>(
+          Resource("aws_instance", "a").block("disk", {}).set_arguments(parse(R"({"disk": []})"))),
       Error);
 }
 

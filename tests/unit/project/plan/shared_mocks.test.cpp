@@ -33,7 +33,7 @@ BOOST_AUTO_TEST_CASE(an_optional_mock_may_match_nothing_but_must_fit) {
   BOOST_TEST(creates(plan(Mocks().resource("a_vm", {{"zone", "z"}}).optional()), "a_vm",
                      with("zone", "z")));
   BOOST_TEST(!plan(Mocks().resource("a_vm", {{"zoen", "z"}}).optional()).ok);
-  BOOST_CHECK_THROW(Mocks().optional(), Error);
+  BOOST_CHECK_THROW(static_cast<void>(Mocks().optional()), Error);
 }
 
 BOOST_AUTO_TEST_CASE(a_pattern_skips_an_attribute_that_only_other_types_have) {

@@ -132,7 +132,7 @@ class ArgumentIndex {
   }
 
   void insert(const Tape& tape, const text::KeyText& name, std::size_t at) {
-    Table& own = table_.ensure<Table>();
+    auto& own = table_.ensure<Table>();
     if (number_of(tape, name) == OffsetIndex::none)
       own.index.insert(name.hash(), node_size(own.offsets.size()));
     own.offsets.push_back(node_size(at));

@@ -30,7 +30,7 @@ concept ReadByProgram = !is_std_optional<T> && own_json::Reads<T>;
 /// Returns whether reading a `T` takes more than `ValueReader::as` can do on its own.
 template <class T>
 consteval bool needs_struct_reader() {
-  if constexpr (ReadByProgram<T>) {
+  if constexpr (ReadByProgram<T>) {  // NOLINT(bugprone-branch-clone): the order matters.
     return false;
   } else if constexpr (PlainStruct<T> || std::is_enum_v<T> || is_std_optional<T> || FixedList<T> ||
                        IntegerKeyed<T> || EnumKeyed<T> || PathLike<T> || std::same_as<T, Number>) {
