@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+/// @cond
 namespace boost::json {
 class value;            // NOLINT(readability-identifier-naming)
 struct value_from_tag;  // NOLINT(readability-identifier-naming)
@@ -9,6 +10,7 @@ struct value_to_tag;  // NOLINT(readability-identifier-naming)
 template <class T>
 struct try_value_to_tag;  // NOLINT(readability-identifier-naming)
 }  // namespace boost::json
+/// @endcond
 
 /// Detects the conversions that a program has written for Boost.JSON. They may rename or omit
 /// members, so tfpp must not convert such a type by its own rules.

@@ -15,7 +15,7 @@ Document firewall_tf() {
 
   doc.add(cloud::Network("office", {.name = "office"})
     .tags({{"Owner", "it"}})
-    .lifecycle(Lifecycle().ignore_changes(List{"tags.Owner"})));
+    .lifecycle(Lifecycle().set("ignore_changes", List{"tags.Owner"})));
 
   return doc;
 }
