@@ -3,7 +3,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <initializer_list>
 #include <string_view>
 
 /// A string or expression is *suspect* if the program may have made a mistake in it that only the
@@ -29,12 +28,16 @@ struct Suspect {
 
 /// Returns `Suspect::text` if a `${` or `%{` in `text` is followed by a dot within its braces.
 inline Suspects suspects_in(std::string_view text) noexcept {
-  for (const char sign : {'$', '%'}) {
-    for (std::size_t at = 0; (at = text.find(sign, at)) != std::string_view::npos;) {
-      if (++at == text.size() || text[at] != '{') continue;
-      while (++at != text.size() && text[at] != '}')
-        if (text[at] == '.' || text[at] == '{') return Suspect::text;
-    }
+  constexpr std::size_t none = std::string_view::npos;
+  std::size_t dot = 0;
+  for (std::size_t at = text.find('{', 1), next = 0; at != none; at = next) {
+    if (dot < at) dot = text.find('.', at);
+    if (dot == none) break;
+    next = text.find('{', at + 1);
+    // Inner braces may hide the dot, so they count as one.
+    const std::size_t end = dot < next ? dot : next;
+    if ((text[at - 1] == '$' || text[at - 1] == '%') && text.substr(0, end).find('}', at) == none)
+      return Suspect::text;
   }
   return 0;
 }
