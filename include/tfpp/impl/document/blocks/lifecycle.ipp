@@ -19,7 +19,14 @@ TFPP_INLINE ActionTrigger& ActionTrigger::on_failure(ActionFailure reaction) & T
 
 TFPP_INLINE Lifecycle& Lifecycle::ignore_changes(std::initializer_list<ValueView> attributes,
                                                  std::source_location where) & TFPP_LIFETIMEBOUND {
-  return ignore_changes(ValueView(detail::Elements{attributes}), where);
+  const detail::Elements all{attributes};
+  // Without a dot, the new argument need not be looked up again.
+  for (const ValueView& attribute : attributes) {
+    const std::string_view* const text = attribute.as_text();
+    if (text == nullptr || text->find('.') != std::string_view::npos)
+      return ignore_changes(ValueView(all), where);
+  }
+  return detail::with_collection(*this, "ignore_changes", all, where);
 }
 
 TFPP_INLINE Lifecycle& Lifecycle::postcondition(

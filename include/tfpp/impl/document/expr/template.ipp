@@ -208,7 +208,12 @@ TFPP_NOINLINE inline Expr fill_template(std::string_view format, bool is_plain,
     start = at < format.size() ? at + 2 : at;
   }
   if (count > 1 && format.size() == 2 * count) return as_string_template(std::move(out).expr());
-  return std::move(out).expr();
+  Expr result = std::move(out).expr();
+  if (is_plain) return result;
+  // The pieces between the braces show neither `${{var.env}}` nor `${}`.
+  ExprWriter::text(result).add_flags(suspects_in(format));
+  if (has_stray_dollar(format)) ExprWriter::text(result).add_flags(Suspect::dollar);
+  return result;
 }
 
 TFPP_INLINE Expr format_template(const ParsedFormat& format, const ValueView* values,
@@ -218,10 +223,6 @@ TFPP_INLINE Expr format_template(const ParsedFormat& format, const ValueView* va
       !fill_simple_template(ExprWriter::text(result), format.text, format.placeholders, values,
                             count))
     result = fill_template(format.text, format.is_plain, values, format.where);
-  if (format.is_plain) return result;
-  // The pieces between the braces show neither `${{var.env}}` nor `${}`.
-  ExprWriter::text(result).add_flags(suspects_in(format.text));
-  if (has_stray_dollar(format.text)) ExprWriter::text(result).add_flags(Suspect::dollar);
   return result;
 }
 

@@ -22,7 +22,7 @@ TFPP_INLINE BodyStore::BodyStore(const BodyStore& other) : storage_(other.storag
 
 // A chain on a temporary calls these two after each setter. Inlining them slows down the compiler.
 // NOLINTNEXTLINE(modernize-use-equals-default): g++ then warns about the attribute.
-TFPP_NOINLINE TFPP_FLATTEN TFPP_INLINE BodyStore::~BodyStore() {}
+TFPP_NOINLINE TFPP_INLINE BodyStore::~BodyStore() {}
 TFPP_NOINLINE TFPP_INLINE BodyStore::BodyStore(BodyStore&& other) noexcept
     : alive_(static_cast<Addable&&>(other.alive_)),
       storage_(static_cast<BodyStorage&&>(other.storage_)),
@@ -241,7 +241,6 @@ void insert_comment(BodyStorage& body, Content content) {
 }
 
 TFPP_INLINE void BodyStore::suspect_dotted_elements(const Name& name) {
-  if (items().bytes().find('.') == std::string_view::npos) return;
   const ValueRef list = find_value(name);
   if (!list) return;
   Tape& tape = storage().open_tape();

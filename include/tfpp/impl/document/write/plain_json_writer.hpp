@@ -267,7 +267,10 @@ class PlainJsonWriter {
                                          bool doubles_markers) noexcept {
     constexpr std::size_t step = text::scan_padding;
     const std::string_view text = text_of(value);
-    if (doubles_markers && text.starts_with(text::byte_order_mark)) return nullptr;
+    // A text with a marker is not empty, and comparing its first byte saves a call.
+    if (doubles_markers && text[0] == text::byte_order_mark[0] &&
+        text.starts_with(text::byte_order_mark))
+      return nullptr;
     out = wraps ? put_word(out, "\"${") : put_word(out, "\"");
     std::size_t done = 0;
     const auto copy_up_to = [&](std::size_t at) {
