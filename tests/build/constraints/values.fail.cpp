@@ -24,7 +24,7 @@ struct Plain {
   int a = 0;
 };
 bool even(int i) { return i % 2 == 0; }
-void set(const ValueView& value) { Resource("a", "b").set("c", value); }
+void set(const ValueView& value) { static_cast<void>(Resource("a", "b").set("c", value)); }
 const Provider aws("aws");
 
 // clang-format off
@@ -364,7 +364,7 @@ void f() { const Value value = {.a = 1}; }
 // expect-first-error: explicit constructor || non-aggregate|no matching|no viable|cannot convert|could not convert
 void f() { const Literal value = {.a = 1}; }
 #elif defined(CASE_designator_with_output)
-// expect-first-error: not [{][.]key = value[}] || non-aggregate|no matching|no viable|cannot convert|could not convert
+// expect-first-error: not [{][.]key = value[}] || expected value|non-aggregate|no matching|no viable|cannot convert|could not convert
 void f() { Output("x").value({.a = true}); }
 #elif defined(CASE_designator_with_default)
 // expect-first-error: not [{][.]key = value[}] || non-aggregate|no matching|no viable|cannot convert|could not convert
@@ -388,7 +388,7 @@ void f() { set({.a = std::string("x")}); }
 // expect-first-error: not [{][.]key = value[}] || non-aggregate|no matching|no viable|cannot convert|could not convert
 void f() { Resource("a", "b").set("a", {.b = {{"c", 1}}}); }
 #elif defined(CASE_designator_with_an_object_in_an_object)
-// expect-first-error: not [{][.]key = value[}] || non-aggregate|no matching|no viable|cannot convert|could not convert
+// expect-first-error: not [{][.]key = value[}] || expected set|non-aggregate|no matching|no viable|cannot convert|could not convert
 void f() { Object().set("a", {.b = {{"c", 1}}}); }
 #elif defined(CASE_comment_in_an_object)
 // expect-error: has no member named .comment.|no member named .comment.
