@@ -38,8 +38,9 @@ namespace tfpp {
 ///   YAML key that only holds an anchor.
 /// @throws Error for an unknown name, a wrong type, a validation that fails or cannot be decided, a
 ///   literal for a sensitive or ephemeral variable, or a reference that a loop would capture. Also
-///   if a variable is used where it cannot be replaced, as in `ignore_changes = [var.p]`. The
-///   document is then unchanged.
+///   if a variable is used where it cannot be replaced, as in `ignore_changes = [var.p]`, or
+///   if a C++ string in `document` or `values` has a reference; see `as_is`. The document is then
+///   unchanged.
 void fill_variables(Document& document, const ValueView& values);
 
 /// Removes each `count = 1` from `document`, and updates the references to those blocks so that

@@ -39,7 +39,7 @@ using MistakeFinder = void (*)(ModuleDocuments, MistakeSink);
 TFPP_VISIBLE inline constinit MistakeFinder scope_mistake_finder = nullptr;
 
 /// Returns the C++ line of the innermost argument or block around `node` that the program built.
-/// It is empty if there is none.
+/// Returns `no_location` if the program built none of them, as in a loaded file.
 std::source_location line_around(ItemRef item, NodeRef node) noexcept;
 
 /// Throws `Error` for the first mistake in `module`.
