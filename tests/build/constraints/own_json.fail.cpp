@@ -28,6 +28,10 @@ enum class Size { small };
 void tag_invoke(const boost::json::value_from_tag& tag, boost::json::value& json, Size size);
 struct Hosts : std::vector<std::string> {};
 void tag_invoke(boost::json::value_from_tag tag, boost::json::value& json, const Hosts& hosts);
+struct Port : std::optional<int> {};
+void tag_invoke(boost::json::value_from_tag tag, boost::json::value& json, const Port& port);
+struct Zone : std::variant<int, std::string> {};
+void tag_invoke(const boost::json::value_from_tag& tag, boost::json::value& json, const Zone& zone);
 
 struct Both {
   int a = 0;
@@ -57,6 +61,12 @@ Value f() { return std::map<app::Size, int>(); }
 #elif defined(CASE_range)
 // expect-first-error: has its own tag_invoke.*value_from.*emit_value
 Value f() { return app::Hosts(); }
+#elif defined(CASE_optional)
+// expect-first-error: has its own tag_invoke.*value_from.*emit_value
+Value f() { return app::Port(); }
+#elif defined(CASE_variant)
+// expect-first-error: has its own tag_invoke.*value_from.*emit_value
+Value f() { return app::Zone(); }
 #elif defined(CASE_block)
 // expect-first-error: has its own tag_invoke.*value_from.*emit_value
 void f(Body& body) { body.block("db", app::Db()); }

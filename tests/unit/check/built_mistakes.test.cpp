@@ -6,6 +6,7 @@
 #include <tfpp/schema.hpp>
 #include <tfpp/scope.hpp>
 #include <tfpp/tfpp.hpp>
+#include <tfpp/variable_values.hpp>
 
 #include <boost/test/unit_test.hpp>
 
@@ -124,6 +125,14 @@ BOOST_AUTO_TEST_CASE(reports_an_iterator_that_braced_content_hides) {
   BOOST_TEST(found(Dynamic("rule"), true) != "");
   BOOST_TEST(found(Dynamic("rule"), false) == "");
   BOOST_TEST(found(Dynamic("rule").iterator("inner"), true) == "");
+}
+
+BOOST_AUTO_TEST_CASE(reports_a_reference_in_the_value_of_a_variable_file) {
+  const auto found = [](const ValueView& value) {
+    return errors(VariableValues().set("name", value).document(), rules::not_writable);
+  };
+  BOOST_TEST(says(found("web-${var.env}"), {"the value of name", "as_is("}));
+  BOOST_TEST(found(as_is("web-${var.env}")) == "");
 }
 
 BOOST_AUTO_TEST_CASE(reports_a_hidden_iterator_in_a_value_or_from_another_thread) {

@@ -211,6 +211,7 @@ class BasicView {
       kind_ = Kind::number;
       ::new (&text_) std::string_view(value.text());
     } else if constexpr (detail::OptionalLike<T> && !detail::EmitsValue<T>) {
+      detail::own_json::reject_writer<T, detail::own_json::WritesInOwnNamespace<T>>();
       if constexpr (detail::ResultLike<T>) {
         if (!value.has_value())
           throw Error("this result holds an error instead of a value; handle the error first");
@@ -223,6 +224,7 @@ class BasicView {
       kind_ = value.is_absent() ? Kind::absent : Kind::other;
       other_ = {static_cast<const LiteralView*>(&value), &emit_literal};
     } else if constexpr (detail::VariantLike<T> && !detail::EmitsValue<T>) {
+      detail::own_json::reject_writer<T, detail::own_json::WritesInOwnNamespace<T>>();
       check_alternative(value);
       visit([this](const auto& alternative) { ::new (this) BasicView(alternative); }, value);
     } else if constexpr (detail::StoresNode<T>) {

@@ -36,6 +36,13 @@ inline Diagnostics mistakes_in(const std::vector<ModuleFile>& files) {
     });
     out.add(std::move(error));
   });
+  for (const ModuleFile& file : files) {
+    try {
+      check_values_of(*file.document);
+    } catch (const Error& error) {
+      out.add(not_writable(error, file.name));
+    }
+  }
   return out;
 }
 

@@ -25,6 +25,22 @@ concept Writes = requires(const boost::json::value_from_tag& tag, boost::json::v
   tag_invoke(tag, json, object);
 };
 
+// These convert to the first two arguments, but do not lead the lookup to `boost::json`.
+// NOLINTBEGIN(google-explicit-constructor)
+struct TagArgument {
+  operator const boost::json::value_from_tag&() const;
+};
+struct JsonArgument {
+  operator boost::json::value&() const;
+};
+// NOLINTEND(google-explicit-constructor)
+
+/// Like `Writes`, without Boost.JSON's own overloads, which accept every optional and variant.
+template <class T>
+concept WritesInOwnNamespace = requires(const T& object) {
+  tag_invoke(TagArgument(), JsonArgument(), object);
+};
+
 template <class Tag>
 concept ReadsWith = requires(const Tag& tag, const boost::json::value& json) {
   tag_invoke(tag, json);
@@ -35,9 +51,9 @@ concept Reads =
     ReadsWith<boost::json::value_to_tag<T>> || ReadsWith<boost::json::try_value_to_tag<T>>;
 
 /// Fails to compile if `T` has its own conversion to JSON.
-template <class T>
+template <class T, bool HasWriter = Writes<T>>
 constexpr void reject_writer() noexcept {
-  static_assert(!Writes<T>,
+  static_assert(!HasWriter,
                 "this type has its own tag_invoke, which tfpp does not call: include "
                 "<tfpp/json.hpp> and pass boost::json::value_from(x), or define "
                 "emit_value(tfpp::ValueSink&, const T&) in its namespace");

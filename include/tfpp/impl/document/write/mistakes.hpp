@@ -46,6 +46,8 @@ std::source_location line_around(ItemRef item, NodeRef node) noexcept;
 void reject_mistakes(ModuleDocuments module);
 /// Throws `Error` if `document` has a mistake or a marked name; see marks.hpp.
 void check_writable(const Document& document);
+/// Throws `Error` for a mistake in the values of a variable file, which are in no block.
+void check_values_of(const Document& file);
 /// Throws `Error` if `schemas` show that a call has left an attribute without blocks. The functions
 /// above know only the attributes of the built-in table.
 void reject_emptied(const Document& document, const SchemasOption& schemas);

@@ -190,8 +190,7 @@ TFPP_INLINE std::source_location line_around(ItemRef item, NodeRef node) noexcep
   fail_mistake(mistake);
 }
 
-/// Throws `Error` for a mistake in the values of a variable file, which are in no block.
-inline void check_values_of(const Document& file) {
+TFPP_INLINE void check_values_of(const Document& file) {
   for (const ArgumentRef value : header_of(file).items().arguments()) {
     reject_references_in_text(
         joined({"the value of ", value.name(), " (", to_text(value.where()), ")"}), value.value());
