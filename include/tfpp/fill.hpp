@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/edit/rename_options.hpp>
 #include <tfpp/document.hpp>
 
 /// Renders a template: a Terraform file whose variables are the placeholders, and whose own
@@ -42,29 +41,6 @@ namespace tfpp {
 ///   if a C++ string in `document` or `values` has a reference; see `as_is`. The document is then
 ///   unchanged.
 void fill_variables(Document& document, const ValueView& values);
-
-/// Removes each `count = 1` from `document`, and updates the references to those blocks so that
-/// they keep their values. Other documents are not updated. Takes linear time.
-///
-///     remove_single_counts(doc);
-///     // aws_eip.a[0].id        becomes  aws_eip.a.id
-///     // aws_eip.a[*].id        becomes  [aws_eip.a.id]
-///     // "web-${count.index}"   becomes  "web-0"
-///
-/// It is meant for a ported text template, whose counts stand for conditions. It can destroy
-/// objects if a count may exceed 1 later, or if a `moved` block in another file or in a calling
-/// module names the block. Dropping the call later can do so too (docs/reference/templates.md).
-///
-/// Terraform moves a resource from `a[0]` to `a` by itself, unless a `moved` block names it. Such a
-/// resource therefore gets a `moved` block for this change. A resource keeps its `count` if a
-/// provisioner reads `count.index` on destruction, and gets a move from `a` to `a[0]`.
-///
-/// @param options Terraform destroys the objects of a module call whose address changes, so a
-///   module call keeps its `count` by default. With `.moved = true`, it loses its `count` and gets
-///   a `moved` block.
-/// @throws Error if another `moved` block conflicts with a move to `a[0]`. The document is then
-///   unchanged.
-void remove_single_counts(Document& document, const RenameOptions& options = {});
 
 }  // namespace tfpp
 

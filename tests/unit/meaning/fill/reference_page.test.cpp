@@ -71,8 +71,6 @@ std::string run(const Example& example, const Lines& shared) {
   try {
     if (has(example.heading, "fill_variables"))
       fill_variables(doc, values);
-    else if (has(example.heading, "remove_single_counts"))
-      remove_single_counts(doc, {.moved = has(example.heading, ".moved = true")});
     else
       doc = render_template(doc, values);
   } catch (const Error& error) {

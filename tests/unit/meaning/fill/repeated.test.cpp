@@ -124,6 +124,8 @@ BOOST_AUTO_TEST_CASE(blank_lines_survive_a_scope) {
 }
 
 resource "a" "s_b" {
+  count = 1
+
   input = 1 # Why.
 
   # Above.
@@ -149,7 +151,6 @@ resource "a" "s_b" {
   Document loaded = native("variable \"v\" {}\n");
   for (Document* doc : {&built, &loaded}) {
     Scope(*doc, "s").add(render_template(native(grouped), {{"n", 1}}));
-    remove_single_counts(*doc);
   }
   BOOST_TEST(as_loaded(built) == expected);
   BOOST_TEST(as_loaded(loaded) == "variable \"v\" {}\n\n" + expected);

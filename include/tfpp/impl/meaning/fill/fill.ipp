@@ -8,7 +8,6 @@
 #include <tfpp/impl/meaning/fill/block_filler.hpp>
 #include <tfpp/impl/meaning/fill/conversion_trial.hpp>
 #include <tfpp/impl/meaning/fill/render/template_renderer.hpp>
-#include <tfpp/impl/meaning/fill/single_counts.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -74,11 +73,6 @@ TFPP_INLINE void fill_variables(Document& document, const ValueView& values) {
       });
   added.add_to(document);
   detail::clear_suspects(document);
-}
-
-TFPP_INLINE void remove_single_counts(Document& document, const RenameOptions& options) {
-  detail::DocumentAccess::check_changeable(document);
-  detail::SingleCountRemover(document, options).run();
 }
 
 }  // namespace tfpp
