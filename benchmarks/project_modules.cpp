@@ -61,7 +61,7 @@ int main(int argc, char** argv) try {
   if (argc != 2) throw Error("usage: project_modules DIRECTORY");
   const TemporaryDirectory folder;
   Project project;
-  project.add(root_of("dev"), root_of("test"), root_of("prod")).saved_in(folder.path());
+  project.add(root_of("dev"), root_of("test"), root_of("prod")).laid_over(folder.path());
   project.save(folder.path());
   for (const Root& root : project.roots()) install(argv[1], folder.path() / root.path());
   double whole = std::numeric_limits<double>::max();

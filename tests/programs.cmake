@@ -39,8 +39,8 @@ tfpp_assign(functions
   unit/meaning/evaluate/number_format unit/meaning/evaluate/unknown_values)
 tfpp_assign(project
   stored/ unit/check/testing/ unit/meaning/structs/ unit/project/
-  laws/policies laws/references laws/states unit/check/built_lint unit/check/built_mistakes
-  unit/document/write/mistakes unit/files/load/broken_files
+  laws/false_passes laws/policies laws/references laws/states unit/check/built_lint unit/check/built_mistakes
+  unit/document/write/mistakes unit/files/load/broken_files unit/files/load/repeated_keys
   unit/files/source_map unit/meaning/edit/deep_merge unit/meaning/scope unit/meaning/structs)
 tfpp_assign(running
   unit/project/terraform/

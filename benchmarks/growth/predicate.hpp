@@ -69,10 +69,10 @@ inline Seconds changes_of_a_project(int count) {
                    [&](int i) { return tfpp::testing::creates(plan, server_address(i)); });
 }
 
-inline Seconds absent_destructions(int count) {
+inline Seconds each_creation(int count) {
   const tfpp::Plan plan = tfpp::plan_offline(servers(count));
   return time_each(predicates_of_a_plan, [&](int i) {
-    return tfpp::testing::none(plan, tfpp::testing::destroys(server_address(i)));
+    return tfpp::testing::count_is(plan, tfpp::testing::creates(server_address(i)), 1);
   });
 }
 
@@ -84,7 +84,7 @@ inline Comparisons predicate_comparisons() {
       linear("predicate/absent_resources", absent_resources, 4'000),
       linear("predicate/changes_of_a_plan", changes_of_a_plan, 4'000),
       linear("predicate/changes_of_a_project", changes_of_a_project, 4'000),
-      linear("predicate/absent_destructions", absent_destructions, 4'000),
+      linear("predicate/each_creation", each_creation, 4'000),
   };
 }
 

@@ -205,6 +205,12 @@ Diagnostic to_diagnostic(const Finding& finding);
 /// Returns a diagnostic about a file or directory as a whole.
 Diagnostic diagnostic_for_path(const Finding& finding, std::string path);
 
+/// Throws `Error` with the text of `diagnostics` if they have an error.
+void reject_errors(const Diagnostics& diagnostics);
+
+/// Returns `Diagnostics::json`, with this value for its member `valid`.
+std::string json_of(const Diagnostics& diagnostics, bool is_valid);
+
 std::string_view word_of(Severity severity) noexcept;
 std::string text_of(const SourcePosition& position);
 

@@ -40,6 +40,8 @@ struct Source {
   bool is_loaded = false;
   /// Whether loading reported errors, so that parts of the text may be missing.
   bool has_errors = false;
+  /// Whether loading found no file, or no configuration file in a directory.
+  bool lacks_file = false;
   /// The schemas that were used for loading; see `schemas_of`.
   Opaque schemas{};
   Syntax syntax = Syntax::json;

@@ -169,7 +169,8 @@ std::size_t Document::erase_if(Condition&& condition) {
 /// of the module under test. Any references to it are then renamed, except in runs of other
 /// modules.
 ///
-/// @param options whether to record the change in a `moved` block
+/// @param options whether to record the change in a `moved` block; a resource or a module call
+///   requires `.moved`
 /// @throws Error if `from` does not exist or is a default provider configuration, if `to` is taken
 ///   or invalid, or if the addresses differ in more than the last name.
 template <detail::Included>

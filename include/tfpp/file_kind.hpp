@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/grammar.hpp>
+#include <tfpp/impl/base/text/ascii_case.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -59,14 +60,24 @@ constexpr std::string_view file_suffix(FileKind kind, Syntax syntax = Syntax::js
 
 /// What the name of a file says about it.
 struct FileName {
-  constexpr explicit FileName(std::string_view name) noexcept : stem(name) {
+  /// Reads the name as Terraform does in a directory, where the suffix must be in lower case.
+  constexpr explicit FileName(std::string_view name, bool ignores_case = false) noexcept
+      : stem(name) {
+    const auto has = [&](std::string_view suffix) {
+      return ignores_case ? ends_in_any_case(name, suffix) : name.ends_with(suffix);
+    };
     for (const FileSuffixes& each : file_suffixes) {
-      if (!name.ends_with(each.json) && !name.ends_with(each.native)) continue;
+      if (!has(each.json) && !has(each.native)) continue;
       suffixes = &each;
       kind = each.kind;
-      syntax = name.ends_with(each.json) ? Syntax::json : Syntax::native;
+      syntax = has(each.json) ? Syntax::json : Syntax::native;
       stem.remove_suffix(each.of(syntax).size());
     }
+  }
+
+  /// Reads the name of a file that the user has named.
+  static constexpr FileName in_any_case(std::string_view name) noexcept {
+    return FileName(name, /*ignores_case=*/true);
   }
 
   /// Returns whether the file is part of a module's configuration.
@@ -96,18 +107,20 @@ struct FileName {
 
 }  // namespace detail
 
-/// Returns the kind of the file called `name`. An unknown suffix means `configuration`.
+/// Returns the kind of the file called `name`, whose suffix may be in any case. An unknown suffix
+/// means `configuration`.
 ///
 ///     file_kind("main.tftest.json");  // FileKind::test
 [[nodiscard]] constexpr FileKind file_kind(std::string_view name) noexcept {
-  return detail::FileName(name).kind;
+  return detail::FileName::in_any_case(name).kind;
 }
 
-/// Returns the syntax of the file called `name`. An unknown suffix means `json`.
+/// Returns the syntax of the file called `name`, whose suffix may be in any case. An unknown
+/// suffix means `json`.
 ///
 ///     file_syntax("main.tf");  // Syntax::native
 [[nodiscard]] constexpr Syntax file_syntax(std::string_view name) noexcept {
-  return detail::FileName(name).syntax;
+  return detail::FileName::in_any_case(name).syntax;
 }
 
 namespace detail {

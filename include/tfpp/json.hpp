@@ -100,9 +100,9 @@ void emit_value(ValueSink& sink, const T& json) {
   // A block arrives as neither an `Expr` nor a stored value, and has become its reference.
   if (stored.kind() == ValueKind::expression && value.as_expr() == nullptr &&
       value.as_stored() == nullptr) {
-    detail::fail_expression_in_json(stored.text(),
-                                    "; to convert a block, add it to a Document, and pass that to "
-                                    "boost::json::value_from");
+    detail::fail_expression_in_json(
+        "; to convert a block, add it to a Document, and pass that to "
+        "boost::json::value_from");
   }
   detail::BoostJsonBuilder builder;
   ValueView(stored).send(builder);

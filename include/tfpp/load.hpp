@@ -47,9 +47,7 @@ struct LoadOptions {
 ///     if (!loaded) { std::cerr << loaded.diagnostics(); return 1; }
 ///     loaded->save("main.tf.json");
 ///
-/// If the loader had to drop text, as after a syntax error, the document is incomplete. So is any
-/// document that it is copied, added or merged into. `save` then throws, and `verify`, `check` and
-/// the predicates fail. A missing file gives an empty document, which can be saved.
+/// After an error, `value()`, `*` and `->` throw. Only `partial()` returns what was read.
 class Loaded {
  public:
   /// Combines a `document` with the `diagnostics` from loading it.
@@ -72,15 +70,25 @@ class Loaded {
   const Document& value() const& TFPP_LIFETIMEBOUND;
   Document value() && { return std::move(value()); }
 
-  /// Returns the document. After an error, it contains as much as could be read.
-  [[nodiscard]] Document& operator*() & noexcept TFPP_LIFETIMEBOUND { return document_; }
-  [[nodiscard]] const Document& operator*() const& noexcept TFPP_LIFETIMEBOUND { return document_; }
-  [[nodiscard]] Document operator*() && noexcept { return std::move(document_); }
-  /// Accesses the document, even if loading reported errors.
-  [[nodiscard]] Document* operator->() noexcept TFPP_LIFETIMEBOUND { return &document_; }
-  [[nodiscard]] const Document* operator->() const noexcept TFPP_LIFETIMEBOUND {
-    return &document_;
-  }
+  /// Returns `value()`.
+  [[nodiscard]] Document& operator*() & TFPP_LIFETIMEBOUND { return value(); }
+  [[nodiscard]] const Document& operator*() const& TFPP_LIFETIMEBOUND { return value(); }
+  [[nodiscard]] Document operator*() && { return std::move(value()); }
+  /// Accesses `value()`.
+  [[nodiscard]] Document* operator->() TFPP_LIFETIMEBOUND { return &value(); }
+  [[nodiscard]] const Document* operator->() const TFPP_LIFETIMEBOUND { return &value(); }
+
+  /// Returns as much of the document as could be read, also after an error. A missing file gives an
+  /// empty document, which you can fill and save.
+  ///
+  ///     Document doc = load_file("main.tf").partial();
+  ///
+  /// If the loader had to drop text, as after a syntax error, the document is incomplete. So is any
+  /// document that it is copied, added or merged into. `save` then throws, and `verify`, `check`
+  /// and the predicates fail.
+  [[nodiscard]] Document& partial() & noexcept TFPP_LIFETIMEBOUND { return document_; }
+  [[nodiscard]] const Document& partial() const& noexcept TFPP_LIFETIMEBOUND { return document_; }
+  [[nodiscard]] Document partial() && noexcept { return std::move(document_); }
 
   /// Converts the loaded text with `options`, as `LoadedValue::as` does. The text is read as data,
   /// so neither `diagnostics()` nor edits of the document affect the result.

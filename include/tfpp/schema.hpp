@@ -43,11 +43,25 @@ class LoadedSchemas {
   }
   [[nodiscard]] Diagnostics diagnostics() && noexcept { return std::move(diagnostics_); }
 
-  /// Returns the schemas of the valid files.
-  [[nodiscard]] const Schemas& operator*() const& noexcept TFPP_LIFETIMEBOUND { return schemas_; }
-  [[nodiscard]] Schemas operator*() && noexcept { return std::move(schemas_); }
-  /// Accesses the schemas, even if loading reported errors.
-  [[nodiscard]] const Schemas* operator->() const noexcept TFPP_LIFETIMEBOUND { return &schemas_; }
+  /// Returns the schemas.
+  /// @throws Error with the text of the diagnostics if there are errors.
+  [[nodiscard]] const Schemas& value() const& TFPP_LIFETIMEBOUND {
+    detail::reject_errors(diagnostics_);
+    return schemas_;
+  }
+  [[nodiscard]] Schemas value() && {
+    detail::reject_errors(diagnostics_);
+    return std::move(schemas_);
+  }
+  /// Returns `value()`.
+  [[nodiscard]] const Schemas& operator*() const& TFPP_LIFETIMEBOUND { return value(); }
+  [[nodiscard]] Schemas operator*() && { return std::move(*this).value(); }
+  /// Accesses `value()`.
+  [[nodiscard]] const Schemas* operator->() const TFPP_LIFETIMEBOUND { return &value(); }
+
+  /// Returns the schemas of the valid files, also if another file has an error.
+  [[nodiscard]] const Schemas& partial() const& noexcept TFPP_LIFETIMEBOUND { return schemas_; }
+  [[nodiscard]] Schemas partial() && noexcept { return std::move(schemas_); }
 
   /// Prints the diagnostics, or `no diagnostics`.
   template <detail::TextStream Stream>
@@ -86,7 +100,7 @@ inline constexpr std::string_view packed_schemas_suffix = ".tfpp-schemas";
 /// `*.tfpp-schemas` files in name order with `Schemas::add`, and skips Terraform's own kinds of
 /// files, such as `*.tf.json`. Fails like `parse_schemas`.
 ///
-///     const Schemas schemas = *load_schemas("schemas/aws.json");
+///     const Schemas schemas = load_schemas("schemas/aws.json").value();
 [[nodiscard]] LoadedSchemas load_schemas(const PathText& path);
 
 /// Returns a copy of `document` in which arguments and nested blocks have the form that their

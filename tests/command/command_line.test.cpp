@@ -334,7 +334,7 @@ BOOST_AUTO_TEST_CASE(completion_scripts_work_and_cover_all_commands) {
       "COMP_WORDS=(tfpp check --f); COMP_CWORD=2; _tfpp; echo \"${COMPREPLY[@]}\"";
   const ProcessResult result =
       tfpp_test::run_process({"bash", "-c", check}, tfpp_test::environment_without("NO_COLOR"));
-  BOOST_TEST(result.out == "check cpp completion\n--format --fail-on-notes\n");
+  BOOST_TEST(result.out == "check cpp completion\n--format\n");
   for (const char* shell : {"bash", "zsh", "fish"}) {
     const std::string script = tfpp({"completion", shell}).out;
     for (const char* command : {"check", "fmt", "diff", "graph", "completion"})
@@ -461,6 +461,32 @@ BOOST_AUTO_TEST_CASE(fmt_formats_native_files) {
   BOOST_TEST(tfpp({"fmt", "-r", folder.path()}).status == 2);
   BOOST_TEST(tfpp_test::read_file(folder.path("env/a.tfvars")) == "a = 1\n");
   BOOST_TEST(tfpp_test::read_file(folder.path("broken.tf")) == "a = \n");
+}
+
+BOOST_AUTO_TEST_CASE(check_never_passes_what_it_has_skipped) {
+  std::string errors;
+  for (int i = 0; i <= 1000; ++i)
+    errors += "output \"o" + std::to_string(i) + "\" { value = var.x }\n";
+  const Folder folder({{"full/a.tf", errors},
+                       {"full/z.tf", "output \"z\" { value = var.missing }\n"},
+                       {"remote/main.tf", "module \"m\" { source = \"acme/net/aws\" }\n"}});
+  for (const char* path : {"full/z.tf", "remote"}) {
+    BOOST_TEST(tfpp({"check", folder.path(path)}).status == 1, path);
+    BOOST_TEST(has(tfpp({"check", "--format=json", folder.path(path)}).out, "\"valid\": false"));
+  }
+  BOOST_TEST(tfpp({"check", folder.path("remote/main.tf")}).status == 0);
+  BOOST_TEST(tfpp({"check", "--disable=uninstalled-module", folder.path("remote")}).status == 0);
+}
+
+BOOST_AUTO_TEST_CASE(check_judges_the_top_level_variables_of_a_test_file_like_terraform) {
+  const auto output = [](const std::string& value, const std::string& version) {
+    const Folder folder({{"main.tf", "variable \"a\" {}\nlocals { q = 1 }\n"},
+                         {"a.tftest.hcl", "variables { a = " + value + " }\nrun \"r\" {}\n"}});
+    return tfpp({"check", "--target", "terraform:" + version, folder.path()}).out;
+  };
+  BOOST_TEST(has(output("local.q", "1.11"), "Invalid reference"));
+  BOOST_TEST(output("\"${var.a}-x\"", "1.11") == "");
+  BOOST_TEST(has(output("\"${var.a}-x\"", "1.15"), "Self reference: var.a"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

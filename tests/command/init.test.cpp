@@ -100,7 +100,7 @@ BOOST_AUTO_TEST_CASE(a_module_that_needs_another_provider_version_is_checked_wit
            "\"\\n}' >legacy/.terraform.lock.hcl;";
   };
   for (const std::string& files : {requiring("~> 2.0"), locking("2.3.1")}) {
-    for (const char* arguments : {"legacy", "-r legacy", "legacy/a.tf", "--fail-on-notes legacy"}) {
+    for (const char* arguments : {"legacy", "-r legacy", "legacy/a.tf"}) {
       const std::string out = check(files, arguments);
       BOOST_TEST((out.ends_with("\n0\n") && has(out, "is checked without")), out);
     }

@@ -122,14 +122,14 @@ BOOST_AUTO_TEST_CASE(writing_throws_if_an_edit_has_broken_a_block) {
 
 BOOST_AUTO_TEST_CASE(a_block_that_was_incomplete_when_it_was_loaded_is_still_written) {
   for (const char* name : {"main.tf", "override.tf"}) {
-    Document doc = *load("output \"o\" {\n  sensitive = true\n}\n", {.name = name});
+    Document doc = load("output \"o\" {\n  sensitive = true\n}\n", {.name = name}).partial();
     doc.edit<Output>("output.o", [](Output& o) { o.description("Secret."); });
     BOOST_TEST(says(to_hcl(doc, {.layout = Layout::as_loaded}), {"sensitive", "Secret."}));
     BOOST_TEST(says(to_json(doc), {"Secret."}));
   }
 }
 
-BOOST_AUTO_TEST_CASE(braces_for_a_part_of_a_block_cannot_tell_if_schemas_know_the_block) {
+BOOST_AUTO_TEST_CASE(braces_for_a_part_of_a_block_cannot_tell) {
   const Schemas known = *parse_schemas(R"({"format_version": "1.0", "provider_schemas": {
     "hashicorp/aws": {"resource_schemas": {"aws_instance": {"version": 0, "block": {"block_types": {
       "root_block_device": {"nesting_mode": "list", "max_items": 1, "block": {"attributes": {
@@ -143,7 +143,7 @@ BOOST_AUTO_TEST_CASE(braces_for_a_part_of_a_block_cannot_tell_if_schemas_know_th
   BOOST_TEST(guard(conform(built, known), braces).undecided());
   BOOST_TEST(guard(load(to_json(built), {.schemas = &known}).value(), braces).undecided());
   BOOST_TEST(guard(plan_offline(built, {.schemas = &known}), braces).undecided());
-  BOOST_TEST(guard(load(to_json(built)).value(), braces));
+  BOOST_TEST(guard(load(to_json(built)).value(), braces).undecided());
   BOOST_TEST(guard(conform(built, known), exactly(braces)));
   BOOST_TEST(guard(conform(built, known), {{"encrypted", true}}));
 }

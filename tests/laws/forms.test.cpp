@@ -12,6 +12,8 @@
 #include <tfpp/testing.hpp>
 #include <tfpp/write_hcl.hpp>
 
+#include <boost/json/parse.hpp>
+#include <boost/json/serialize.hpp>
 #include <boost/test/unit_test.hpp>
 
 #include <cstddef>
@@ -19,6 +21,8 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
 namespace law_of_forms_tests {
@@ -33,7 +37,46 @@ struct Form {
   bool is_from_json;
 };
 
-/// Returns the six forms, and four more of the HCL that is written with schemas.
+/// Appends the members of a provider's body, with one key for each block that `model` has several
+/// of.
+void append_with_repeated_keys(std::string& out, const boost::json::object& body,
+                               const PlainItem& model) {
+  std::string_view separator = "{";
+  for (const auto& [key, value] : body) {
+    const std::string name(key);
+    const std::vector<std::size_t> blocks = blocks_of(model, name);
+    const bool repeats = value.is_array() && blocks.size() > 1 && name != "provisioner" &&
+                         value.get_array().size() == blocks.size() && name != "dynamic" &&
+                         name != "ingress" && name != "egress";
+    for (std::size_t i = 0; i < (repeats ? blocks.size() : 1); ++i) {
+      out.append(std::exchange(separator, ",")).append("\"" + name + "\":");
+      if (repeats) {
+        append_with_repeated_keys(out, value.at(i).as_object(), model.items[blocks[i]]);
+      } else {
+        out += boost::json::serialize(value);
+      }
+    }
+  }
+  out += body.empty() ? "{}" : "}";
+}
+
+/// Returns `json`, in which the resources repeat a key instead of having an array of blocks.
+std::string with_repeated_keys(const std::string& json, const PlainItem& module) {
+  const boost::json::value tree = boost::json::parse(json);
+  std::string out = boost::json::serialize(tree);
+  for (const PlainItem& block : module.items) {
+    if (block.name != "resource") continue;
+    const auto& body = tree.at("resource").at(block.labels[0]).at(block.labels[1]).as_object();
+    const std::string before = boost::json::serialize(body);
+    std::string after;
+    append_with_repeated_keys(after, body, block);
+    if (const std::size_t at = out.find(before); at != std::string::npos)
+      out.replace(at, before.size(), after);
+  }
+  return out == boost::json::serialize(tree) ? json : out;
+}
+
+/// Returns the six forms, two with repeated keys, and four of the HCL that is written with schemas.
 std::vector<Form> forms_of(const PlainItem& module) {
   const Schemas* const schemas = &sample_schemas();
   const Document built = built_document(module);
@@ -47,6 +90,8 @@ std::vector<Form> forms_of(const PlainItem& module) {
   };
   add("main.tf.json", to_json(built));
   add("main.tf", to_hcl(built));
+  if (const std::string text = with_repeated_keys(to_json(built), module); text != to_json(built))
+    add("repeated.tf.json", text);
   const std::string with_lists = to_hcl(built, {.schemas = schemas});
   if (with_lists == to_hcl(built)) return forms;
   add("lists.tf", with_lists);
@@ -59,7 +104,6 @@ std::vector<Form> forms_of(const PlainItem& module) {
 /// - `get` and `arguments` find a block as a value, and `blocks()` does not list it.
 /// - The paths of `for_each_value` lack the index of a single block, and `"//"` is a value.
 /// - Setting the name of several blocks replaces or removes all of them, instead of throwing.
-/// - Braces without `superset` certainly differ from a block that has more members.
 bool cannot_tell_blocks(const Form& form) { return form.is_from_json && !form.has_schemas; }
 
 /// One top-level block of a sample, with a path in it.
@@ -122,13 +166,13 @@ void check_reading(const Place& place, const Form& form) {
   BlockView built = place.forms[0].document.at(place.address);
   for (const BlockStep& step : place.path.blocks) built = built.blocks(step.type)[step.index];
   const ValueReader expected = built.at(name);
-  if (!found) return;
+  if (!found.exists()) return;
   if (found.is_object() || found.is_list()) {
     BOOST_TEST(found.size() == expected.size(), form.name);
     for (const ObjectMember& member : expected.members())
       BOOST_TEST(found[member.name].exists(), form.name << " lacks the key " << member.name);
   }
-  if (place.path.position.is_attribute())
+  if (place.path.position.is_attribute() && !expected.is_expr())
     BOOST_TEST(body.blocks(name).size() == expected.size(), form.name << ": other rules");
   // A program may name an attribute with a string, whereas a file has a reference.
   if (name == "ignore_changes") return;
@@ -169,7 +213,7 @@ std::vector<Question> questions_about(const Place& place) {
     const bool is_decided = is_string || value.kind() == ValueKind::number;
     all.push_back({path, value, is_decided ? std::optional(true) : std::nullopt});
     all.push_back({path, "other", is_string ? std::optional(false) : std::nullopt});
-    for (const ObjectMember& member : ValueReader(detail::node_of(value), {}).members()) {
+    for (const ObjectMember& member : detail::if_literal({detail::node_of(value), {}}).members()) {
       const bool is_literal = member.value.is_string() && place.body().name == "resource";
       all.push_back({path + "[\"" + std::string(member.name) + "\"]", member.value.to_value(),
                      is_literal ? std::optional(true) : std::nullopt});
@@ -198,7 +242,6 @@ void check_verdicts(const Place& place) {
       std::string passed;
       std::string failed;
       for (const Form& form : place.forms) {
-        if (question.has_bare_braces && cannot_tell_blocks(form)) continue;
         const testing::Verdict verdict = forbids ? testing::none(form.document, selector, expected)
                                                  : testing::has(form.document, selector, expected);
         if (!verdict.undecided()) (verdict ? passed : failed) += form.name + "; ";
@@ -387,6 +430,13 @@ void check_edit(const Place& place, const Edit& edit, Random& random) {
 }
 
 BOOST_AUTO_TEST_SUITE(law_of_forms)
+
+BOOST_AUTO_TEST_CASE(some_sample_has_the_form_with_repeated_keys) {
+  std::size_t count = 0;
+  for (const auto& [name, module] : sample_modules())
+    for (const Form& form : forms_of(module)) count += form.name == "repeated.tf.json" ? 1U : 0U;
+  BOOST_TEST(count != 0U);
+}
 
 BOOST_AUTO_TEST_CASE(a_read_gives_the_same_value) {
   for_each_place([](const Place& place) {

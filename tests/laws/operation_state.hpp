@@ -115,7 +115,6 @@ struct OperationState {
   tfpp::CheckOptions check_options() {
     tfpp::CheckOptions options{.target = target(), .schemas = maybe_schemas()};
     options.lint = one_in(2);
-    options.fail_on_notes = one_in(4);
     if (one_in(6)) options.directory = file("");
     if (one_in(6)) options.disabled = {"undeclared-variable"};
     if (one_in(6)) options.errors = {"unused-local"};

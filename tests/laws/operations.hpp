@@ -37,7 +37,7 @@ inline void load_text(S& s, const std::string& text, const std::string& name) {
   const Loaded loaded = load(text, s.load_options(name));
   print(loaded, loaded.diagnostics().json());
   if (s.one_in(8)) print(check(loaded, s.check_options()), checks_clean(loaded));
-  s.replace(*loaded);
+  s.replace(loaded.partial());
 }
 
 inline void read_value(const ValueReader& value) {
@@ -154,7 +154,6 @@ inline constexpr Operation table[] = {
      s.replace(render_template(s.document, s.one_in(2) ? s.value() : Value(Object())));
    }},
   {"fill_variables", [](S& s) { fill_variables(s.changed(), s.values); }},
-  {"remove_single_counts", [](S& s) { remove_single_counts(s.changed(), {.moved = s.one_in(2)}); }},
   {"example_values", [](S& s) {
      const VariableValues examples = example_values(s.document);
      print(examples, to_hcl(examples));
@@ -199,14 +198,14 @@ inline constexpr Operation table[] = {
      const std::string path = s.file(s.random.pick(names));
      s.document.save(path, {.write = s.write_options(), .override_file = s.one_in(2),
                             .any_name = s.one_in(2), .source_map = s.one_in(2)});
-     s.replace(*load_file(path, s.load_options("")));
+     s.replace(load_file(path, s.load_options("")).partial());
    }},
   {"load_directory", [](S& s) {
      s.document.save(s.file(s.one_in(2) ? "main.tf" : "main.tf.json"));
      if (s.one_in(3)) s.earlier.save(s.file("override.tf"), {.override_file = true});
      const LoadedDirectory directory = load_directory(s.file(""), s.load_options(""));
      print(directory, directory.path(), directory.files().size());
-     s.replace(*directory);
+     s.replace(directory.partial());
      switch (s.random.between(0, 3)) {
        case 0: return print(tfpp::detail::with_source_lines(check(directory, s.check_options()), s.file("")));
        case 1: return print(to_cpp(directory, {.schemas = s.maybe_schemas()}));
@@ -377,7 +376,6 @@ inline constexpr Operation table[] = {
      if (s.one_in(6)) next.move_scope("blue", "green");
      if (s.one_in(6)) next.hand_back("app/main.tf");
      if (s.one_in(4)) next.laid_over(s.file("out"));
-     if (s.one_in(4)) next.saved_in(s.file("out"));
      print(next.is_current(s.file("out")), next.save(s.file("out"), s.project_options()));
    }},
   {"check a project", [](S& s) {

@@ -282,7 +282,7 @@ class RandomCalls {
         std::erase_if(entries_, [&](const Entry& entry) { return entry.id == id; });
         return;
       case 1:
-        document().rename(address, "t." + (find(id)->name = fresh()));
+        document().rename(address, "t." + (find(id)->name = fresh()), {.moved = false});
         ++find(id)->changes;
         return;
       case 2:

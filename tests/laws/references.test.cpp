@@ -205,7 +205,7 @@ class Program {
           from ==
               starts[kind_] + (other.place == 0 ? other.name : scope(other.place).name(other.name)))
         return;
-    doc_.rename(from, from + "r");
+    doc_.rename(from, from + "r", {.moved = false});
     target.added = expr(from + "r");
     target.is_renamed = true;
   }

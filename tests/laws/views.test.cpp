@@ -33,7 +33,8 @@ std::function<std::string()> reader_of(const BlockView& block, Random& random) {
     return [block] { return shown(block) + shown(block.copy<Body>()); };
   const ArgumentView& argument = random.pick(arguments);
   const ValueReader value = block.get(argument.name);
-  if (value.empty()) return [argument] { return argument.value.json().append(argument.name); };
+  if (value.is_expr() || value.empty())
+    return [argument] { return argument.value.json().append(argument.name); };
   if (value.is_list()) return [first = value.begin()] { return (*first).json(); };
   return [member = value.members().back()] { return member.value.json().append(member.name); };
 }

@@ -31,7 +31,7 @@ struct ConvertedTree : StoredFolder {
   [[nodiscard]] Project project(const std::string& rule = "services") const {
     Root dev = root("envs/dev");
     if (rule != "services")
-      dev.document("main.tf").rename("cloud_rule.services", "cloud_rule." + rule);
+      dev.document("main.tf").rename("cloud_rule.services", "cloud_rule." + rule, {.moved = false});
     Project all;
     all.laid_over(path()).add(
         dev, LocalModule("modules/service").file("main.tf", loaded("modules/service/main.tf")));

@@ -73,7 +73,7 @@ inline void edit_at_random(tfpp::Document& document, std::uint32_t seed) {
       if (const auto choice = random() % 8; choice == 0) {
         document.erase(address);
       } else if (choice == 1) {
-        document.rename(address, address + "_renamed");
+        document.rename(address, address + "_renamed", {.moved = false});
       } else {
         document.edit<Block>(address, change);
       }

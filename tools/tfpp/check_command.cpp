@@ -48,7 +48,7 @@ Requests requests_of(const CheckArguments& arguments, const std::optional<tfpp::
     std::error_code error;
     if (!files::exists(filesystem_path(path), error))
       throw CommandError("no such file or directory: " + path);
-    if (!is_configuration_file(path)) {
+    if (!is_configuration_file(tfpp::detail::in_lowercase(path))) {
       throw CommandError(path +
                          " is not a Terraform file: its name must end in .tf, .tf.json, "
                          ".tftest.hcl, .tfvars, ...");
@@ -92,7 +92,6 @@ class CheckRun {
     options_.lint = arguments.lint;
     options_.disabled = arguments.disabled;
     options_.errors = arguments.errors;
-    options_.fail_on_notes = arguments.fail_on_notes;
     if (!arguments.schemas.empty()) schemas_ = read_schemas(arguments.schemas);
   }
 
@@ -104,21 +103,22 @@ class CheckRun {
 
   void check_module(const TreeModule& module) {
     const tfpp::CheckOptions options = options_for(module.directory, module.root);
-    if (module.root.empty()) return add(as_root(module.directory, options));
+    if (module.root.empty()) return add_of_module(as_root(module.directory, options));
     if (!module.is_checked_by_root || (uses_kept_schemas_ && schemas_))
-      add(as_called(module, options));
+      add_of_module(as_called(module, options));
     if (!module.has_files_of_a_root) return;
     tfpp::Diagnostics own;
     for (const tfpp::Diagnostic& diagnostic : as_root(module.directory, options).with_notes())
-      if (tfpp::file_kind(diagnostic.range.file) != tfpp::FileKind::configuration)
+      if (tfpp::file_kind(diagnostic.range.file) != tfpp::FileKind::configuration ||
+          diagnostic.violates(tfpp::rules::too_many_problems))
         own.add(diagnostic);
-    add(own);
+    add_of_module(own);
   }
 
   void check_files(const std::string& directory, std::set<std::string> paths) {
     tfpp::CheckOptions options = options_for(directory);
     const auto is_for_opentofu = [](const std::string& path) {
-      return tfpp::detail::FileName(path).suffixes->is_opentofu;
+      return tfpp::detail::FileName::in_any_case(path).suffixes->is_opentofu;
     };
     if (!options.target && std::ranges::any_of(paths, is_for_opentofu))
       options.target = tfpp::Target{tfpp::Product::opentofu};
@@ -128,7 +128,8 @@ class CheckRun {
     const bool is_unchecked = tfpp::detail::LoadErrors(loaded.diagnostics()).are_fatal();
     tfpp::Diagnostics found;
     for (const tfpp::Diagnostic& diagnostic : tfpp::check(loaded, options).with_notes()) {
-      if (paths.contains(diagnostic.range.file) || diagnostic.violates(tfpp::rules::ignored_file) ||
+      if (paths.contains(diagnostic.range.file) ||
+          diagnostic.violates(tfpp::rules::ignored_file, tfpp::rules::too_many_problems) ||
           (is_unchecked && diagnostic.severity == tfpp::Severity::error))
         found.add(diagnostic);
     }
@@ -143,6 +144,8 @@ class CheckRun {
     return options_.target;
   }
   [[nodiscard]] const tfpp::Diagnostics& found() const noexcept { return found_; }
+  /// Returns whether there is no error, and no note says that a part of a directory was skipped.
+  [[nodiscard]] bool has_passed() const noexcept { return !found_.has_errors() && !has_gaps_; }
   /// Returns the directories that hold no module.
   [[nodiscard]] const std::vector<std::string>& empty_directories() const noexcept {
     return empty_directories_;
@@ -202,7 +205,8 @@ class CheckRun {
     caller.add(tfpp::Module("called").source(source).count(0));
     tfpp::Diagnostics out;
     for (const tfpp::Diagnostic& diagnostic : tfpp::check(caller, options).with_notes())
-      if (!diagnostic.range.file.empty()) out.add(diagnostic);
+      if (!diagnostic.range.file.empty() || diagnostic.violates(tfpp::rules::too_many_problems))
+        out.add(diagnostic);
     return out;
   }
 
@@ -214,12 +218,17 @@ class CheckRun {
         kind != tfpp::FileKind::variables && kind != tfpp::FileKind::mock) {
       tfpp::Finding finding(tfpp::rules::ignored_file,
                             "The module does not include this file, so only its syntax was "
-                            "checked. It is hidden, a .tofu file replaces it, or the target does "
-                            "not read such files.");
+                            "checked. It is hidden, its suffix is not in lower case, a .tofu file "
+                            "replaces it, or the target does not read such files.");
       finding.severity = tfpp::Severity::warning;
       out.add(tfpp::detail::diagnostic_for_path(finding, path));
     }
     return tfpp::detail::enabled(out, options);
+  }
+
+  void add_of_module(const tfpp::Diagnostics& diagnostics) {
+    has_gaps_ = has_gaps_ || !diagnostics.notes().empty();
+    add(diagnostics);
   }
 
   /// Leaves out what an earlier check found: several roots may call a module, by different paths.
@@ -238,6 +247,7 @@ class CheckRun {
   }
 
   bool uses_kept_schemas_;
+  bool has_gaps_ = false;
   tfpp::CheckOptions options_{};
   std::optional<tfpp::Schemas> schemas_{};
   tfpp::Diagnostics found_{};
@@ -252,10 +262,11 @@ std::string plural(std::size_t count, std::string_view what) {
   return std::to_string(count) + ' ' + std::string(what) + (count == 1 ? "" : "s");
 }
 
-void print_report(const tfpp::Diagnostics& found, std::string_view format,
+void print_report(const CheckRun& checks, std::string_view format,
                   const std::string& standard_input) {
+  const tfpp::Diagnostics& found = checks.found();
   if (format == "json") {
-    std::cout << found.json() << '\n';
+    std::cout << tfpp::detail::json_of(found, checks.has_passed()) << '\n';
   } else if (format == "sarif") {
     std::cout << sarif(with_code_point_columns(found, standard_input)) << '\n';
   } else if (format == "github") {
@@ -323,11 +334,15 @@ Exit check(const CheckArguments& arguments) {
   // A report would call a directory valid that was not checked.
   const bool is_complete = checks.empty_directories().empty();
   if (is_complete || checks.found().has_errors() || arguments.format == "text")
-    print_report(checks.found(), arguments.format, standard_input);
+    print_report(checks, arguments.format, standard_input);
   for (const std::string& directory : checks.empty_directories())
     print_failure(CommandError(no_module_text(directory)));
   if (!is_complete) return Exit::failure;
-  return checks.found().has_errors() ? Exit::found : Exit::clean;
+  if (!checks.has_passed() && !checks.found().has_errors())
+    print_line(std::cerr,
+               "not everything was checked; do what the notes say, or accept that with --disable "
+               "RULE");
+  return checks.has_passed() ? Exit::clean : Exit::found;
 }
 
 }  // namespace tfpp_command

@@ -61,7 +61,6 @@ struct CheckArguments {
   bool lists_rules = false;
   std::vector<std::string> disabled{};
   std::vector<std::string> errors{};
-  bool fail_on_notes = false;
   std::vector<std::string> schemas{};
   bool without_schemas = false;
 };

@@ -42,9 +42,9 @@ class ConversionInput {
     if (!is_directory_) {
       tfpp::Loaded loaded = load_path(arguments.path, target_);
       accept(loaded.diagnostics(), arguments.path);
-      needed_ = needed_paths_of_file(arguments.path, *loaded, schemas());
+      needed_ = needed_paths_of_file(arguments.path, loaded.partial(), schemas());
       files_.push_back({.path = filesystem_path(arguments.path).filename().string(),
-                        .document = *std::move(loaded)});
+                        .document = std::move(loaded).partial()});
       return;
     }
     const tfpp::LoadedDirectory loaded =

@@ -101,7 +101,7 @@ ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>&
       if (!tfpp::detail::FileName(file).is_configuration()) all.insert(std::move(file));
   }
   ComparedSide out{
-      *std::move(loaded), {}, true, !all.empty(), has_native_file, path, std::move(needed),
+      std::move(loaded).partial(), {}, true, !all.empty(), has_native_file, path, std::move(needed),
       std::move(comments)};
   // The headers are compared separately, so that the order of the files does not matter.
   out.configuration.erase_comments();
@@ -150,7 +150,7 @@ std::optional<tfpp::Schemas> found_schemas(const DiffArguments& arguments) {
     // Reading a pipe may never end.
     if (tfpp::detail::system::type_of(file) == tfpp::detail::system::FileType::regular) {
       if (const tfpp::LoadedSchemas loaded = tfpp::load_schemas(file)) {
-        (all ? *all : all.emplace()).add(*loaded);
+        (all ? *all : all.emplace()).add(loaded.partial());
         continue;
       }
     }

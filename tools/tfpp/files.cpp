@@ -57,7 +57,9 @@ void write_text(const std::string& path, std::string_view text) {
 
 tfpp::LoadOptions load_options(const std::string& path, std::string_view text) {
   tfpp::LoadOptions options{.name = path == "-" ? "<stdin>" : path};
-  if (tfpp::detail::FileName(path).suffixes != nullptr || path.ends_with(".json")) return options;
+  if (tfpp::detail::FileName::in_any_case(path).suffixes != nullptr ||
+      tfpp::detail::ends_in_any_case(path, ".json"))
+    return options;
   // A file in JSON syntax must start with a bracket, and one in native syntax cannot.
   text.remove_prefix(tfpp::detail::text::byte_order_mark_length(text));
   text = tfpp::detail::without_outer_space(text);
@@ -89,9 +91,9 @@ void print_errors(const tfpp::Diagnostics& diagnostics, ErrorText errors) {
 tfpp::Document valid_file(const std::string& path, const std::optional<tfpp::Target>& target,
                           const tfpp::Schemas* schemas, ErrorText errors) {
   tfpp::Loaded loaded = load_path(path, target);
-  if (loaded) return *std::move(loaded);
-  const std::string& text = tfpp::detail::DocumentAccess::source(*loaded).text;
-  print_errors(tfpp::detail::ModuleSchemas(*loaded, schemas, target)
+  if (loaded) return std::move(loaded).partial();
+  const std::string& text = tfpp::detail::DocumentAccess::source(loaded.partial()).text;
+  print_errors(tfpp::detail::ModuleSchemas(loaded.partial(), schemas, target)
                    .screened(loaded.diagnostics(),
                              [&](const std::string&) { return std::string_view(text); }),
                errors);

@@ -83,9 +83,9 @@ std::string formatted(const std::string& name, const std::string& text,
     print(std::cerr, loaded.diagnostics());
     throw CommandError(load_options.name + " has errors and was not formatted");
   }
-  std::string out = tfpp::to_json(*loaded, options);
+  std::string out = tfpp::to_json(loaded.partial(), options);
   const tfpp::Loaded again = tfpp::load(out, load_options);
-  if (!again || !tfpp::diff(*loaded, *again).empty())
+  if (!again || !tfpp::diff(loaded.partial(), again.partial()).empty())
     throw CommandError(load_options.name + " cannot be formatted without changing its meaning");
   return out;
 }

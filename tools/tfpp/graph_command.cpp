@@ -129,13 +129,13 @@ DrawnModule module_at(const std::string& path, const std::optional<tfpp::Target>
     const bool has_errors = !loaded;
     print(std::cerr, has_errors ? loaded.diagnostics() : ignored);
     if (lacks_module(loaded)) throw CommandError(no_module_text(path));
-    return {*std::move(loaded), !has_errors && ignored.empty(), has_errors};
+    return {std::move(loaded).partial(), !has_errors && ignored.empty(), has_errors};
   }
   tfpp::Loaded loaded = load_path(path, target);
   const bool has_errors = !loaded;
   if (has_errors) print(std::cerr, loaded.diagnostics());
-  return {*std::move(loaded), !has_errors && (path == "-" || !has_siblings(filesystem_path(path))),
-          has_errors};
+  return {std::move(loaded).partial(),
+          !has_errors && (path == "-" || !has_siblings(filesystem_path(path))), has_errors};
 }
 
 /// Explains the gray nodes.

@@ -241,8 +241,6 @@ struct CommandLine {
         ->add_option("--error", check_arguments.errors,
                      "Treat a rule's warnings as errors (repeatable)")
         ->allow_extra_args(false);
-    check->add_flag("--fail-on-notes", check_arguments.fail_on_notes,
-                    "Treat notes as errors, such as the note that a module is not installed");
     check->add_flag("--rules", check_arguments.lists_rules,
                     "List all rules with their levels and summaries");
     check->add_flag("-r,--recursive", check_arguments.recursive,

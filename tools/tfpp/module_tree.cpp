@@ -81,9 +81,9 @@ class CallGraph {
       if (file.document.kind() != tfpp::FileKind::configuration)
         nodes_[index].module.has_files_of_a_root = true;
     }
-    for (const tfpp::BlockView& call : loaded->blocks("module")) {
+    for (const tfpp::BlockView& call : loaded.partial().blocks("module")) {
       if (const tfpp::ValueReader value = call.get("source");
-          value && tfpp::detail::may_refer_to_anything(tfpp::detail::node_of(value)))
+          value.exists() && tfpp::detail::may_refer_to_anything(tfpp::detail::node_of(value)))
         nodes_[index].has_computed_source = true;
       const std::string source = call.get("source").try_as<std::string>().value_or("");
       if (!tfpp::detail::is_local_source(source)) continue;

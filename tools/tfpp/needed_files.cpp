@@ -40,7 +40,8 @@ class PathSearch {
   PathSearch(const tfpp::LoadedDirectory& module, const std::string& root,
              const tfpp::Schemas* schemas)
       : module_(module), root_(root.empty() ? module.path() : root), schemas_(schemas) {
-    for (const tfpp::ArgumentView& local : module->locals()) locals_[local.name] = local.value;
+    for (const tfpp::ArgumentView& local : module.partial().locals())
+      locals_[local.name] = local.value;
   }
 
   /// Makes the search take the module's own values for its variables too.
@@ -157,8 +158,9 @@ class PathSearch {
 
   [[nodiscard]] tfpp::ValueReader value_of_variable(std::string_view name) const {
     if (!values_ || !tfpp::detail::text::is_identifier(name)) return {};
-    return values_->get(name) ? values_->get(name)
-                              : module_->find(tfpp::detail::joined({"var.", name})).get("default");
+    return values_->get(name).exists()
+               ? values_->get(name)
+               : module_.partial().find(tfpp::detail::joined({"var.", name})).get("default");
   }
 
   /// Adds the paths in any text, such as the script in `bash ${path.module}/run.sh --fast`.
@@ -208,7 +210,7 @@ class PathSearch {
         path.starts_with("-----"))
       return true;
     if (!secret_) {
-      const tfpp::detail::ModuleSchemas sensitive(*module_, schemas_, std::nullopt,
+      const tfpp::detail::ModuleSchemas sensitive(module_.partial(), schemas_, std::nullopt,
                                                   tfpp::detail::ModuleSchemas::Versions::ignored);
       tfpp::detail::SecretIndex index;
       for (const tfpp::LoadedFile& file : module_.files())

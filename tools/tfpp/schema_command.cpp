@@ -112,7 +112,8 @@ tfpp::Document user_of_schemas(const SchemaDiffArguments& arguments) {
   const std::string& path = arguments.used_by;
   const std::optional<tfpp::Target> target = parse_target(arguments.target);
   const bool is_module = is_directory_path(path);
-  tfpp::Document module = is_module ? *valid_module(path, target) : valid_file(path, target);
+  tfpp::Document module =
+      is_module ? valid_module(path, target).partial() : valid_file(path, target);
   if (!module.empty()) return module;
   throw CommandError("no configuration found in " + path + (is_module ? near_misses(path) : ""));
 }
@@ -126,7 +127,7 @@ tfpp::Schemas read_schemas(const std::vector<std::string>& paths) {
         path == "-" ? schemas_from_standard_input() : tfpp::load_schemas(path);
     print(std::cerr, loaded.diagnostics());
     if (!loaded) throw CommandError("cannot load the schemas from " + path);
-    out.add(*loaded);
+    out.add(loaded.partial());
   }
   return out;
 }

@@ -161,7 +161,8 @@ BOOST_AUTO_TEST_CASE(the_tools_reject_such_a_document) {
   TFPP_REJECTS(Document().add(web()), testing::none(dead, testing::resources()));
   TFPP_REJECTS(Document().add(web()), dead.edit<Block>("aws_instance.web", [](Block&) {}));
   TFPP_REJECTS(Document().add(web()), dead.for_each<Resource>("*", [](Resource&) {}));
-  TFPP_REJECTS(Document().add(web()), dead.rename("aws_instance.web", "aws_instance.app"));
+  TFPP_REJECTS(Document().add(web()),
+               dead.rename("aws_instance.web", "aws_instance.app", {.moved = false}));
   TFPP_REJECTS(Document().add(web()), dead.add_or_replace(web()));
   TFPP_REJECTS(Document().add(web()), dead.references());
   TFPP_REJECTS(Document().add(web()), verify(dead));

@@ -105,7 +105,7 @@ BOOST_AUTO_TEST_CASE(skips_without_terraform) {
   ::setenv("PATH", path.c_str(), 1);
   if (named != nullptr) ::setenv("TFPP_TERRAFORM", before.c_str(), 1);
   BOOST_TEST(!is_available);
-  BOOST_TEST(!outcome);
+  BOOST_TEST(outcome.undecided());
   BOOST_TEST(outcome.skipped());
   BOOST_TEST(planned.skipped());
   BOOST_TEST(outcome.message().starts_with("skipped: found neither terraform"));

@@ -68,7 +68,7 @@ BOOST_AUTO_TEST_CASE(a_call_is_recognized_after_a_rename) {
   const auto found = [&] {
     return warnings(Project().add(std::as_const(app), std::as_const(net)), rules::uncalled_module);
   };
-  app.add(call("a"), call("b")).document().rename("module.b", "module.c");
+  app.add(call("a"), call("b")).document().rename("module.b", "module.c", {.moved = false});
   app.add(Output("id").value(app.call("a", net).attr("id")));
   BOOST_TEST(found() == "");
   call("forgotten");

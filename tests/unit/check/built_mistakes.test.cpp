@@ -128,8 +128,8 @@ BOOST_AUTO_TEST_CASE(reports_an_iterator_that_braced_content_hides) {
 }
 
 BOOST_AUTO_TEST_CASE(reports_a_reference_in_the_value_of_a_variable_file) {
-  const auto found = [](const ValueView& value) {
-    return errors(VariableValues().set("name", value).document(), rules::not_writable);
+  const auto found = [](const LiteralView& value) {
+    return errors(VariableValues().set("name", value), rules::not_writable);
   };
   BOOST_TEST(says(found("web-${var.env}"), {"the value of name", "as_is("}));
   BOOST_TEST(found(as_is("web-${var.env}")) == "");

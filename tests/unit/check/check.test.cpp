@@ -84,7 +84,7 @@ BOOST_AUTO_TEST_CASE(treats_files_in_memory_like_files_in_a_directory) {
   BOOST_TEST(tfpp::check({&one, &tests}).size() == 1U);
   // A file that fails to load.
   const Loaded broken = load("{", {.name = "b.tf.json"});
-  const Diagnostics syntax = tfpp::check({&one, &*broken});
+  const Diagnostics syntax = tfpp::check({&one, &broken.partial()});
   BOOST_REQUIRE(!syntax.empty());
   BOOST_TEST(syntax[0].rule == "json-syntax");
   BOOST_TEST(syntax[0].range.file == "b.tf.json");

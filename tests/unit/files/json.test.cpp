@@ -89,10 +89,10 @@ BOOST_AUTO_TEST_CASE(rejects_values_that_boost_json_cannot_represent) {
     }
   };
   fails(List{1, var("x")},
-        "the expression `var.x` has no value before Terraform evaluates it; a value for "
+        "an expression has no value before Terraform evaluates it; a value for "
         "Boost.JSON must not contain expressions");
   fails(Object{{var("k"), 1}},
-        "the expression `var.k` has no value before Terraform evaluates it; a value for "
+        "an expression has no value before Terraform evaluates it; a value for "
         "Boost.JSON must not contain expressions");
   fails(raw("a ${b}"),
         "the expression `a ${b}` has no value before Terraform evaluates it; a value for "
@@ -110,7 +110,7 @@ BOOST_AUTO_TEST_CASE(value_from_gives_what_to_boost_json_gives) {
   BOOST_TEST(value_from(Value(1.5)) == 1.5);
   BOOST_TEST(value_from(List{"a", 1}) == json(R"(["a", 1])"));
   BOOST_TEST(value_from(Object{{"a", List<>()}}) == json(R"({"a": []})"));
-  BOOST_TEST(rejects([&] { return value_from(web.get("e")); }, {"var.e"}));
+  BOOST_TEST(rejects([&] { return value_from(web.get("e")); }, {"expression"}));
   BOOST_TEST(rejects([&] { return to_boost_json(web); }, {"Document", "value_from"}));
 }
 
@@ -135,9 +135,10 @@ BOOST_AUTO_TEST_CASE(value_to_throws_the_errors_of_the_loader) {
 }
 
 BOOST_AUTO_TEST_CASE(a_repeated_key_is_not_dropped_from_the_tree) {
-  const Document doc = *load(R"({"locals": {"m": {"${var.a}": 1, "${var.a}": 2}}})");
+  const Document doc = load(R"({"locals": {"m": {"${var.a}": 1, "${var.a}": 2}}})").partial();
   BOOST_TEST(rejects([&] { return boost::json::value_from(doc); }, {"twice", "to_json"}));
-  const Document nested = *load(R"({"resource": {"a_b": {"c": {"s": {"r": {}, "r": {}}}}}})");
+  const Document nested =
+      load(R"({"resource": {"a_b": {"c": {"s": {"r": {}, "r": {}}}}}})").partial();
   BOOST_TEST(
       rejects([&] { return boost::json::value_from(nested.at("a_b.c").get("s")); }, {"twice"}));
 }

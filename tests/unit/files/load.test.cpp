@@ -180,7 +180,7 @@ BOOST_AUTO_TEST_CASE(a_possible_comment_does_not_affect_the_values_after_it) {
 
 BOOST_AUTO_TEST_CASE(keeps_properties_that_depend_on_a_provider_schema) {
   check_kept(
-      R"({"resource":{"t":{"a":{"tags":{"a":"b"},"disk":[{"//":"${x","size":1},{"size":2}],"disk":{}}}}})");
+      R"({"resource":{"t":{"a":{"tags":{"a":"b"},"disk":[{"//":"${x","size":1},{"size":2}]}}}})");
   const Loaded loaded = load(R"({"resource":{"t":{"a":{"disk":[{"size":1},{"size":2}]}}}})");
   BOOST_TEST((*loaded ==
               Document().add(
@@ -199,7 +199,7 @@ BOOST_AUTO_TEST_CASE(unknown_blocks_are_kept_and_reported) {
   const Loaded loaded = load(R"({"atlas":{"name":"x"},"variable":{"v":{}}})");
   BOOST_TEST(!loaded);
   BOOST_TEST(loaded.diagnostics()[0].summary == "Extraneous JSON object property");
-  BOOST_TEST(to_json(*loaded, compact) == R"({"atlas":{"name":"x"},"variable":{"v":{}}})");
+  BOOST_TEST(to_json(loaded.partial(), compact) == R"({"atlas":{"name":"x"},"variable":{"v":{}}})");
 }
 
 BOOST_AUTO_TEST_CASE(unknown_arguments_are_kept_and_reported_with_a_suggestion) {
@@ -207,7 +207,8 @@ BOOST_AUTO_TEST_CASE(unknown_arguments_are_kept_and_reported_with_a_suggestion) 
   BOOST_TEST_REQUIRE(loaded.diagnostics().size() == 1U);
   BOOST_TEST(says(loaded.diagnostics()[0].detail, {"descripton", "Did you mean \"description\"?"}));
   BOOST_TEST(loaded.diagnostics()[0].address == "var.v");
-  BOOST_TEST(to_json(*loaded, compact) == R"({"variable":{"v":{"descripton":"${","default":1}}})");
+  BOOST_TEST(to_json(loaded.partial(), compact) ==
+             R"({"variable":{"v":{"descripton":"${","default":1}}})");
 }
 
 BOOST_AUTO_TEST_CASE(reports_nothing_inside_an_unknown_block) {
@@ -382,7 +383,7 @@ BOOST_AUTO_TEST_CASE(a_diagnostic_address_can_be_passed_to_at) {
   const auto address_in = [](const std::string& text) {
     const Loaded loaded = load(text);
     BOOST_REQUIRE(loaded.diagnostics().size() == 1U);
-    BOOST_TEST(loaded->at(loaded.diagnostics()[0].address).exists());
+    BOOST_TEST(loaded.partial().at(loaded.diagnostics()[0].address).exists());
     return loaded.diagnostics()[0].address;
   };
   BOOST_TEST(address_in(R"({"provider":{"aws":{"count":1,"alias":"west"}}})") ==
@@ -488,9 +489,10 @@ BOOST_AUTO_TEST_CASE(keeps_everything_before_a_syntax_error) {
   const Loaded loaded = load(R"({"variable":{"v":{"default":[1,{"a":2,"b")");
   BOOST_TEST(!loaded);
   BOOST_TEST(loaded.diagnostics()[0].rule == "json-syntax");
-  BOOST_TEST(to_json(*loaded, compact) == R"({"variable":{"v":{"default":[1,{"a":2}]}}})");
-  BOOST_TEST(to_json(*load(R"({"locals":{"a":1,"b")"), compact) == R"({"locals":{"a":1}})");
-  BOOST_TEST(to_json(*load(R"({"locals":{"a":1,}})"), compact) == R"({"locals":{"a":1}})");
+  BOOST_TEST(to_json(loaded.partial(), compact) == R"({"variable":{"v":{"default":[1,{"a":2}]}}})");
+  BOOST_TEST(to_json(load(R"({"locals":{"a":1,"b")").partial(), compact) ==
+             R"({"locals":{"a":1}})");
+  BOOST_TEST(to_json(load(R"({"locals":{"a":1,}})").partial(), compact) == R"({"locals":{"a":1}})");
 }
 
 BOOST_AUTO_TEST_CASE(explains_malformed_json) {
@@ -532,7 +534,7 @@ BOOST_AUTO_TEST_CASE(invalid_utf8_is_repaired_wherever_it_occurs) {
         for (std::size_t at = 0; (at = filled.find('@')) != std::string::npos;)
           filled.replace(at, 1, character);
         const Loaded loaded = load(filled);
-        std::string out = to_json(*loaded, compact);
+        std::string out = to_json(loaded.partial(), compact);
         for (const tfpp::Diagnostic& one : loaded.diagnostics()) out += one.summary + one.detail;
         return out;
       };

@@ -81,7 +81,7 @@ BOOST_AUTO_TEST_CASE(reports_duplicates_across_files_with_both_locations) {
                        {"c.tf.json", "{\"output\": {\"p\": {\"value\": 2}}}"}});
   BOOST_TEST(folder.reported() == "b.tf.json:3 Duplicate output definition (a.tf.json:2)");
   // The module keeps both blocks.
-  BOOST_TEST(folder.load()->outputs().size() == 3U);
+  BOOST_TEST(folder.load().partial().outputs().size() == 3U);
 }
 
 BOOST_AUTO_TEST_CASE(reports_an_override_without_a_base) {

@@ -31,8 +31,8 @@ BOOST_AUTO_TEST_CASE(reproduces_an_unchanged_document_exactly) {
           R"({"output":{"o":{"value":"\u00e9\/\ud83d\ude00 \ud800"}},"variable":{"v":null}})",
           R"({"locals":{"\u0061":1,"a\u0062":2}})",
       }) {
-    BOOST_TEST(to_json(*load(text), as_loaded) == text);
-    BOOST_TEST(rewrite(text, *load(text)) == text);
+    BOOST_TEST(to_json(load(text).partial(), as_loaded) == text);
+    BOOST_TEST(rewrite(text, load(text).partial()) == text);
   }
 }
 
@@ -63,7 +63,7 @@ BOOST_AUTO_TEST_CASE(all_ways_of_writing_keep_the_text) {
 
 BOOST_AUTO_TEST_CASE(rejects_invalid_json) {
   const Loaded loaded = load("{\"locals\": {\"a\": 1,}}", {.name = "main.tf.json"});
-  BOOST_TEST(rejects([&] { return to_json(*loaded, as_loaded); },
+  BOOST_TEST(rejects([&] { return to_json(loaded.partial(), as_loaded); },
                      {"main.tf.json", "as it was loaded", "Trailing comma"}));
   BOOST_TEST(rejects([] { return rewrite("", Document()); }, {"the text", "Missing value"}));
   const std::string deep =
@@ -73,7 +73,7 @@ BOOST_AUTO_TEST_CASE(rejects_invalid_json) {
 
 BOOST_AUTO_TEST_CASE(preserves_text_that_terraform_rejects) {
   const std::string text = R"({ "locas": {"a": 1}, "resource": {"x": {"y": 1, "z": {} } } })";
-  BOOST_TEST(to_json(*load(text), as_loaded) == text);
+  BOOST_TEST(to_json(load(text).partial(), as_loaded) == text);
   BOOST_TEST(kept(text, R"({"locas":{"a":2},"resource":{"x":{"y":1,"z":{}}}})") ==
              R"({ "locas": {"a": 2}, "resource": {"x": {"y": 1, "z": {} } } })");
 }

@@ -43,9 +43,9 @@ BOOST_AUTO_TEST_CASE(combines_the_files_of_a_directory) {
   shapes().save_packed(folder.path() / "b.tfpp-schemas");
   const LoadedSchemas loaded = load_schemas(folder.path());
   BOOST_TEST(loaded.diagnostics().size() == 1U);
-  BOOST_TEST(loaded->providers().size() == 2U);
-  BOOST_TEST(loaded->find_provider("example.com/a/b")->name() == "b");
-  BOOST_TEST(!!loaded->resource("shapes_server"));
+  BOOST_TEST(loaded.partial().providers().size() == 2U);
+  BOOST_TEST(loaded.partial().find_provider("example.com/a/b")->name() == "b");
+  BOOST_TEST(!!loaded.partial().resource("shapes_server"));
 }
 
 BOOST_AUTO_TEST_CASE(keeps_the_newer_version_of_a_provider) {

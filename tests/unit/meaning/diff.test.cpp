@@ -266,7 +266,7 @@ BOOST_AUTO_TEST_CASE(prints_kinds_and_single_changes) {
 
 BOOST_AUTO_TEST_CASE(a_block_with_a_misplaced_expression_can_be_added) {
   const Loaded file = load("variable v { default = var.w }", {.name = "a.tf"});
-  const Difference changes = diff(Document(), *file);
+  const Difference changes = diff(Document(), file.partial());
   BOOST_TEST_REQUIRE(changes.size() == 1U);
   BOOST_TEST(changes[0].after.find("${var.w}") != std::string::npos);
 }
@@ -306,7 +306,7 @@ BOOST_AUTO_TEST_CASE(compares_duplicates_that_have_a_malformed_dynamic_block) {
       "block_types": {"rule": {"nesting_mode": "list", "block": {}}}}}}}}})");
   const auto with_size = [&](const std::string& size) {
     const std::string body = R"({"rule": {"dynamic": {"size": )" + size + "}}}";
-    return conform(*load(R"({"resource": {"t_a": {"a": [)" + body + ", {}]}}}"), schemas);
+    return conform(load(R"({"resource": {"t_a": {"a": [)" + body + ", {}]}}}").partial(), schemas);
   };
   BOOST_TEST(!diff(with_size("1"), with_size("2")).empty());
 }

@@ -64,7 +64,7 @@ Document document_of(const Blocks&... blocks) {
 }
 
 Document renamed(Document document, std::string_view from, std::string_view to,
-                 const RenameOptions& options = {}) {
+                 const RenameOptions& options = {.moved = false}) {
   document.rename(from, to, options);
   return document;
 }
@@ -335,7 +335,9 @@ BOOST_AUTO_TEST_CASE(locals_modules_and_data_sources_are_renamed) {
       Locals({{"a", 1}, {"b", local("a") + 1}}), Module("m").source("./m").set("in", local("a")),
       Data("t", "d"), Output("m").value(List{expr("module.m.o"), data("t", "d"), local("a")}));
   Document out = doc;
-  out.rename("local.a", "local.z").rename("module.m", "module.n").rename("data.t.d", "data.t.e");
+  out.rename("local.a", "local.z")
+      .rename("module.m", "module.n", {.moved = false})
+      .rename("data.t.d", "data.t.e");
   out.rename("output.m", "output.q");
   BOOST_TEST(text_of(out) ==
              R"({"locals":{"z":1,"b":"${local.z + 1}"},"module":{"n":{"source":"./m",)"
@@ -521,7 +523,8 @@ BOOST_AUTO_TEST_CASE(writes_one_key_when_a_block_joins_a_loaded_argument) {
 
 BOOST_AUTO_TEST_CASE(writes_one_key_for_all_comments) {
   Document document =
-      *load(R"({"//":"a","locals":{"//":{"k":1},"x":1,"//":["b","c"]},"//":{"z":1},"output":{}})");
+      load(R"({"//":"a","locals":{"//":{"k":1},"x":1,"//":["b","c"]},"//":{"z":1},"output":{}})")
+          .partial();
   BOOST_TEST(to_json(document, {.layout = Layout::compact}) ==
              R"({"//":["a",{"z":1}],"locals":{"//":[{"k":1},"b","c"],"x":1}})");
   BOOST_TEST(to_json(document, {.layout = Layout::compact, .order = Order::sorted}) ==
@@ -542,6 +545,16 @@ BOOST_AUTO_TEST_CASE(a_conflict_with_a_loaded_block_names_its_file) {
   BOOST_TEST(rejects([&] { return doc.edit<Resource>("t.a", protect), 0; },
                      {"main.tf", "edit_blocks(\"lifecycle\""}));
   BOOST_TEST(rejects([&] { return doc.add(Resource("t", "a")); }, {"at main.tf and"}));
+}
+
+BOOST_AUTO_TEST_CASE(renaming_what_may_be_deployed_needs_a_choice) {
+  Document doc = Document().add(Resource("t_r", "a"), Module("a").source("./a"), Data("t_d", "a"));
+  for (const std::string type : {"t_r", "module"}) {
+    BOOST_TEST(tfpp_test::rejects([&] { doc.rename(type + ".a", type + ".b"); },
+                                  {"{.moved = true}", "{.moved = false}"}));
+    doc.rename(type + ".a", type + ".b", {.moved = type == "module"});
+  }
+  BOOST_TEST(doc.rename("data.t_d.a", "data.t_d.b").blocks("moved").size() == 1U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

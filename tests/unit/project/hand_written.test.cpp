@@ -98,8 +98,7 @@ BOOST_AUTO_TEST_CASE(checks_plans_and_predicates_see_the_other_files) {
   BOOST_TEST(creates(plan, "t_web.w", with("db", "prod"), with("motd", "Hello, prod")));
   BOOST_TEST(creates(plan, "module.m.t_key.k", with("text", "key")));
   // Without the call, a released program keeps its verdict.
-  BOOST_TEST(
-      has_diagnostic(Project().saved_in(repo.out).add(project.root("app")), "undeclared-resource"));
+  BOOST_TEST(has_diagnostic(Project().add(project.root("app")), "undeclared-resource"));
   repo.write({{"../shared/main.tf", "output o { value = var.none }"}});
   BOOST_TEST(!has_resource(project, "t_key"));
   BOOST_TEST(check(project)[0].range.file == "../shared/main.tf");

@@ -239,7 +239,6 @@ BOOST_AUTO_TEST_CASE(a_constant_root_gives_only_the_documents_that_it_has) {
 BOOST_AUTO_TEST_CASE(the_plans_of_a_project_combine) {
   const Project project = shop();
   const Plan plan = plan_offline(project);
-  BOOST_TEST(none(plan_offline(project), destroys()));
   BOOST_TEST(count_is(plan, creates("*.web"), 2, with("input", "n-1")));
   BOOST_TEST(says(none(plan, creates("*.own")).message(), {"in dev", "in prod"}));
   BOOST_TEST(output_is(plan, "id", "dev").undecided());

@@ -59,16 +59,16 @@ int count_of(const std::string& part, const std::string& text) {
 BOOST_AUTO_TEST_SUITE(project_installed_modules)
 
 BOOST_FIXTURE_TEST_CASE(a_project_is_checked_like_its_loaded_roots, Installed) {
-  const CheckOptions strict{.directory = path, .fail_on_notes = true};
-  BOOST_TEST(checks_clean(calling(net()), strict));
-  BOOST_TEST(checks_clean(calling(net()).saved_in(path), {.fail_on_notes = true}));
-  const Diagnostics found = check(calling(net("nmae")), strict);
+  const CheckOptions options{.directory = path};
+  BOOST_TEST(checks_clean(calling(net()), options));
+  BOOST_TEST(checks_clean(calling(net()).laid_over(path)));
+  const Diagnostics found = check(calling(net("nmae")), options);
   BOOST_TEST(says(found.text(), {"dev/main.tf.json", "eu/prod/main.tf.json", "mean \"name\"?"}));
 }
 
 BOOST_FIXTURE_TEST_CASE(a_plan_has_the_objects_and_files_of_installed_modules, Installed) {
   const tfpp_test::Files before = tfpp_test::files_in(folder.path());
-  const Project named = Project().saved_in(path).add(Root("dev").add(net()));
+  const Project named = Project().laid_over(path).add(Root("dev").add(net()));
   const Root prod = Root("eu/prod").add(net());
   for (const Plan& plan : {plan_offline(calling(net()), {.directory = path}).at("eu/prod"),
                            plan_offline(named).at("dev"), plan_offline(named.root("dev")),
@@ -82,7 +82,7 @@ BOOST_FIXTURE_TEST_CASE(a_plan_has_the_objects_and_files_of_installed_modules, I
 }
 
 BOOST_FIXTURE_TEST_CASE(predicates_search_installed_modules, Saved) {
-  const Project project = calling(net()).saved_in(path);
+  const Project project = calling(net()).laid_over(path);
   BOOST_TEST(none(project, resources("t_queue")).undecided());
   for (const char* root : {"dev", "eu/prod"}) install(root);
   const auto judge = [](const Subject& subject, std::size_t roots) {
@@ -104,14 +104,14 @@ BOOST_FIXTURE_TEST_CASE(a_missing_or_old_module_is_reported_once_with_its_comman
                        none(Plan(plan_offline(project)), creates("t_queue")).message()};
   };
   const auto command = [&](const std::string& root) { return root + " get"; };
-  for (const std::string& text : messages(calling(net()).saved_in(path))) {
+  for (const std::string& text : messages(calling(net()).laid_over(path))) {
     BOOST_TEST(count_of(command("/eu/prod"), text) == 1, text);
     BOOST_TEST(count_of(command("/dev"), text) == 0, text);
   }
-  for (const std::string& text : messages(calling(net("name", "2.0.0")).saved_in(path)))
+  for (const std::string& text : messages(calling(net("name", "2.0.0")).laid_over(path)))
     BOOST_TEST(says(text, {"1.0.0 does not satisfy", command("/dev")}));
   for (const std::string& text : messages(calling(net())))
-    BOOST_TEST(says(text, {"Project::saved_in", "root dev"}));
+    BOOST_TEST(says(text, {"Project::laid_over", "root dev"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

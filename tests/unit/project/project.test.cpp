@@ -203,7 +203,7 @@ BOOST_AUTO_TEST_CASE(recorded_moves_form_a_chain_until_they_expire) {
     one_resource(name).save(out.path(), {.moves = history});
     std::string moves;
     const Loaded moved = load_file(out.path() / "app/moved.tf.json");
-    for (const BlockView& block : moved->blocks())
+    for (const BlockView& block : moved.partial().blocks())
       moves += block.get("from").json() + block.get("to").json();
     return moves;
   };

@@ -94,7 +94,7 @@ ConvertedTree opened_tree(const InitArguments& arguments) {
 void leave_out_secret_values(SourceTree& tree, const TreeFolders& folders) {
   std::set<std::string, std::less<>> secret;
   for (const auto& [path, folder] : folders)
-    for (const tfpp::BlockView& variable : folder.versions.back()->variables())
+    for (const tfpp::BlockView& variable : folder.versions.back().partial().variables())
       if (tfpp::detail::is_secret_variable(variable)) secret.emplace(variable.label(0));
   const auto is_secret = [&](const tfpp::ArgumentView& value) {
     return secret.contains(value.name) || tfpp::detail::names_credential(value.name);
@@ -102,7 +102,8 @@ void leave_out_secret_values(SourceTree& tree, const TreeFolders& folders) {
   for (const std::string& path : std::set(tree.files)) {
     if (tfpp::file_kind(path) != tfpp::FileKind::variables || tree.tracked.contains(path)) continue;
     const tfpp::Loaded file = tfpp::load_file(tree.file(path));
-    if (std::ranges::any_of(tfpp::detail::DocumentAccess::header(*file).arguments(), is_secret) ||
+    if (std::ranges::any_of(tfpp::detail::DocumentAccess::header(file.partial()).arguments(),
+                            is_secret) ||
         has_password_in(tree.file(path)))
       tree.leave_out(path, Omission::secret);
   }

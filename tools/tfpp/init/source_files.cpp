@@ -184,8 +184,9 @@ std::vector<tfpp::LoadedFile> files_of(const ConvertedTree& converted, const std
     const std::optional<tfpp::Target> target =
         tfpp::detail::DocumentAccess::source(file.document).target;
     copy.document =
-        *tfpp::load(tfpp::detail::with_line_ends(read_text(file.path), "\n"),
-                    {.name = file.path, .target = target, .schemas = converted.options.schemas});
+        tfpp::load(tfpp::detail::with_line_ends(read_text(file.path), "\n"),
+                   {.name = file.path, .target = target, .schemas = converted.options.schemas})
+            .partial();
   }
   return own;
 }

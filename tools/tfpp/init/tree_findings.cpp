@@ -74,7 +74,7 @@ tfpp::Diagnostics checked(const ConvertedTree& converted) {
       for (const tfpp::LoadedFile& file : loaded)
         if (folder.converted.contains(file.path))
           named.push_back({path_in(path, file.path), &file.document});
-      found.add(tfpp::detail::lint_built(named, *module, /*with_loaded=*/true));
+      found.add(tfpp::detail::lint_built(named, module.partial(), /*with_loaded=*/true));
     }
   }
   return found;
@@ -84,7 +84,7 @@ tfpp::Diagnostics checked(const ConvertedTree& converted) {
 bool needs_caller(const tfpp::Document& module) {
   bool has_aliases = false;
   tfpp::detail::for_each_requirement(module, [&](std::string_view, const tfpp::ValueReader& entry) {
-    has_aliases = has_aliases || entry["configuration_aliases"];
+    has_aliases = has_aliases || tfpp::detail::if_literal(entry)["configuration_aliases"].exists();
   });
   return has_aliases;
 }
@@ -106,7 +106,7 @@ void add_unfit_roots(const ConvertedTree& converted, const std::string& program,
   const std::string version = version_of(program);
   const std::set<std::string> covered = converted.covered_roots();
   for (const auto& [path, folder] : converted.folders) {
-    const tfpp::Document& module = *folder.versions.back();
+    const tfpp::Document& module = folder.versions.back().partial();
     if (covered.contains(path) && needs_caller(module)) out.invalid_roots.insert(path);
     for (const tfpp::BlockView& settings : module.blocks("terraform")) {
       const std::string wanted(tfpp::detail::text_in(settings.get("required_version")));
@@ -138,7 +138,7 @@ std::set<std::string> roots_with_one_backend(const ConvertedTree& converted) {
   for (const auto& [path, folder] : converted.folders) {
     if (folder.role != FolderRole::root || folder.converted.empty()) continue;
     tfpp::detail::FolderContent& root = roots.emplace_back(tfpp::detail::FolderContent{path});
-    root.documents.emplace("main.tf", *folder.versions.back());
+    root.documents.emplace("main.tf", folder.versions.back().partial());
     backends.emplace_back(root, std::nullopt);
   }
   std::set<std::string> out;

@@ -99,7 +99,7 @@ std::set<std::string> with_related_folders(const SourceTree& tree,
     const std::string text = text_or_nothing(tree.file(path));
     if (!tfpp::detail::may_call_local_module(text)) continue;
     const tfpp::Loaded file = tfpp::load(text, {.name = path});
-    for (const tfpp::BlockView& call : file->modules()) {
+    for (const tfpp::BlockView& call : file.partial().modules()) {
       const std::string_view source = tfpp::detail::text_in(call.get("source"));
       if (!tfpp::detail::is_local_source(source)) continue;
       const std::string called =
@@ -196,7 +196,7 @@ void assign_roles(const SourceTree& tree, TreeFolders& folders) {
   for (auto& [path, folder] : folders) {
     if (called.contains(identity_of(tree.shown(path)))) {
       folder.role = FolderRole::module;
-    } else if (units.may_run(path, *folder.versions.back())) {
+    } else if (units.may_run(path, folder.versions.back().partial())) {
       folder.role = FolderRole::terragrunt_module;
     }
   }

@@ -85,15 +85,16 @@ class NeedTracer {
           need(inside, needed, root);
       }
       // A way out of the tree and back in depends on the name of its folder.
-      for (const tfpp::BlockView& call : module->modules())
+      for (const tfpp::BlockView& call : module.partial().modules())
         stay_inside(path, call.get("source"), root, /*is_source=*/true);
-      for (const tfpp::BlockView& settings : module->blocks("terraform"))
+      for (const tfpp::BlockView& settings : module.partial().blocks("terraform"))
         if (const tfpp::BlockView backend = settings.block("backend");
             backend.label(0) == "local" && path == root)
           add_state(root, backend.get("path"), out_.absolute_states);
-      for (const tfpp::BlockView& state : module->blocks("data"))
+      for (const tfpp::BlockView& state : module.partial().blocks("data"))
         if (state.get("backend").try_as<std::string>() == "local")
-          add_state(root, state.get("config")["path"], out_.absolute_reads);
+          add_state(root, tfpp::detail::if_literal(state.get("config"))["path"],
+                    out_.absolute_reads);
     }
   }
 

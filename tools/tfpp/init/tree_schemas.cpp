@@ -27,7 +27,9 @@ std::map<std::string, std::set<std::string>> required_providers(const TreeFolder
     std::map<std::string, std::string, std::less<>> sources;
     const auto name_source = [&](std::string_view name, const tfpp::ValueReader& entry) {
       std::string source =
-          tfpp::detail::in_lowercase(entry["source"] ? text_in(entry["source"]) : name);
+          tfpp::detail::in_lowercase(tfpp::detail::if_literal(entry)["source"].exists()
+                                         ? text_in(tfpp::detail::if_literal(entry)["source"])
+                                         : name);
       if (source == tfpp::detail::built_in_provider || source.ends_with("builtin/terraform"))
         return;
       if (source.find('/') == std::string::npos) source.insert(0, "hashicorp/");
@@ -47,7 +49,7 @@ std::map<std::string, std::set<std::string>> required_providers(const TreeFolder
   };
   for (const auto& [path, folder] : folders)
     if (!folder.converted.empty())
-      for (const tfpp::LoadedDirectory& module : folder.versions) add(*module);
+      for (const tfpp::LoadedDirectory& module : folder.versions) add(module.partial());
   return all;
 }
 

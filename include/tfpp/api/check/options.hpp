@@ -94,7 +94,7 @@ struct CheckOptions {
   std::vector<CheckRule> rules{};
   /// The document's directory, used to find local and installed modules. If empty, called modules
   /// are not checked, and get a note. A `LoadedDirectory` uses its own path instead. For a project
-  /// or a root, this is the folder in which the project is saved.
+  /// or a root, this replaces the folder of `Project::laid_over`.
   std::string directory{};
   /// Whether to warn about likely mistakes that Terraform accepts.
   bool lint = false;
@@ -103,8 +103,6 @@ struct CheckOptions {
   std::vector<std::string> disabled{};
   /// The ids of rules whose warnings and notes are promoted to errors.
   std::vector<std::string> errors{};
-  /// Whether every note is an error, so that a check fails unless everything was checked.
-  bool fail_on_notes = false;
 };
 
 }  // namespace tfpp

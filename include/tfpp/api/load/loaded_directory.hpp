@@ -44,10 +44,26 @@ class LoadedDirectory {
   /// Returns the module as Terraform sees it: the blocks of all configuration files in file order,
   /// with overrides applied. It has the comments outside blocks too, except those of override
   /// files. A header that several files share appears once.
-  [[nodiscard]] const Document& operator*() const& noexcept TFPP_LIFETIMEBOUND { return module_; }
-  [[nodiscard]] Document operator*() && noexcept { return std::move(module_); }
-  /// Accesses the module that the files form, even if loading reported errors.
-  [[nodiscard]] const Document* operator->() const noexcept TFPP_LIFETIMEBOUND { return &module_; }
+  ///
+  /// If a `.tofu` file was skipped, the document is incomplete; see `Loaded::partial`.
+  /// @throws Error with the text of the diagnostics if there are errors.
+  [[nodiscard]] const Document& value() const& TFPP_LIFETIMEBOUND {
+    detail::reject_errors(diagnostics_);
+    return module_;
+  }
+  [[nodiscard]] Document value() && {
+    detail::reject_errors(diagnostics_);
+    return std::move(module_);
+  }
+  /// Returns `value()`.
+  [[nodiscard]] const Document& operator*() const& TFPP_LIFETIMEBOUND { return value(); }
+  [[nodiscard]] Document operator*() && { return std::move(*this).value(); }
+  /// Accesses `value()`.
+  [[nodiscard]] const Document* operator->() const TFPP_LIFETIMEBOUND { return &value(); }
+
+  /// Returns as much of the module as could be read, also after an error; see `Loaded::partial`.
+  [[nodiscard]] const Document& partial() const& noexcept TFPP_LIFETIMEBOUND { return module_; }
+  [[nodiscard]] Document partial() && noexcept { return std::move(module_); }
 
   /// Returns the path of the directory.
   [[nodiscard]] const std::string& path() const noexcept TFPP_LIFETIMEBOUND { return path_; }

@@ -22,7 +22,8 @@ namespace tfpp {
 
 namespace testing {
 
-/// A verdict from Terraform. If Terraform is not installed, the verdict fails and is `skipped`.
+/// A verdict from Terraform. If Terraform is not installed, the verdict is `skipped`. It is then
+/// `undecided`, as it is if only a download has failed.
 ///
 ///     const TerraformVerdict verdict = accepted_by_terraform(doc);
 ///     if (!verdict.skipped()) BOOST_TEST(verdict);
@@ -31,10 +32,14 @@ class [[nodiscard]] TerraformVerdict : public Verdict {
   /// Creates a verdict that has `passed` or not, with `message` as its explanation.
   TerraformVerdict(bool passed, std::string message, bool is_skipped = false,
                    std::vector<std::string> rejected_roots = {}, bool has_failed_download = false)
-      : Verdict(passed, std::move(message)),
+      : Verdict(is_skipped || (has_failed_download && rejected_roots.empty())
+                    ? cannot_tell(std::move(message))
+                    : Verdict(passed, std::move(message))),
         skipped_(is_skipped),
         has_failed_download_(has_failed_download),
         rejected_roots_(std::move(rejected_roots)) {}
+  /// Creates a verdict for which Terraform has not run.
+  explicit TerraformVerdict(Verdict verdict) : Verdict(std::move(verdict)) {}
 
   /// Returns true if no program was found: `if (verdict.skipped()) GTEST_SKIP() << verdict;`
   [[nodiscard]] bool skipped() const noexcept { return skipped_; }
@@ -50,9 +55,9 @@ class [[nodiscard]] TerraformVerdict : public Verdict {
   [[nodiscard]] bool has_failed_download() const noexcept { return has_failed_download_; }
 
  private:
-  bool skipped_;
-  bool has_failed_download_;
-  std::vector<std::string> rejected_roots_;
+  bool skipped_ = false;
+  bool has_failed_download_ = false;
+  std::vector<std::string> rejected_roots_{};
 };
 
 }  // namespace testing

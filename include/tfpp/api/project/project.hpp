@@ -69,17 +69,9 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
   /// `ProjectFolder::copy`.
   Project& copy(std::string_view path, const PathText& source) & TFPP_LIFETIMEBOUND;
 
-  /// Names the `folder` in which the project is saved. Checks, plans and predicates then use the
-  /// modules that `terraform init` has installed in each root there. This call saves nothing.
-  ///
-  ///     BOOST_TEST(creates(plan_offline(project.saved_in("out")), "module.vpc.aws_vpc.this"));
-  ///
-  /// @throws Error if `folder` is empty.
-  Project& saved_in(const PathText& folder) & TFPP_LIFETIMEBOUND;
-
-  /// Like `saved_in`, and makes the project its whole `folder`, with the generated files laid over
-  /// it. Checks, plans, predicates and saves then also see the hand-written files and modules, the
-  /// templates and the variable files, as Terraform will after the save.
+  /// Names the `folder` in which the project is saved, and saves nothing. Checks, plans and
+  /// predicates then see that folder as Terraform will after the save: the generated files, laid
+  /// over the hand-written files, the templates, the variable files and the installed modules.
   ///
   ///     project.laid_over("infra").add(Root("prod").add(Output("id").value(local("by_hand"))));
   ///
@@ -202,10 +194,6 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
     { return static_cast<Project&&>(this->copy(path, source)); }
   TFPP_USAGE("expected copy(string_view path, PathText source), on an object that is not const")
   Project& copy(...) const TFPP_REFUSED;
-  TFPP_BY_VALUE Project saved_in(const PathText& folder) &&
-    { return static_cast<Project&&>(this->saved_in(folder)); }
-  TFPP_USAGE("expected saved_in(PathText folder), on an object that is not const")
-  Project& saved_in(...) const TFPP_REFUSED;
   TFPP_BY_VALUE Project laid_over(const PathText& folder) &&
     { return static_cast<Project&&>(this->laid_over(folder)); }
   TFPP_USAGE("expected laid_over(PathText folder), on an object that is not const")
@@ -255,8 +243,8 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
 ///     const Project project = conform(infrastructure(), schemas);
 [[nodiscard]] Project conform(const Project& project, const Schemas& schemas);
 
-/// Saves `project` as the `main` of a generator does: in the folder that `Project::laid_over` or
-/// `Project::saved_in` has named, and with `options`. In `argc` and `argv`, the argument
+/// Saves `project` as the `main` of a generator does: in the folder that `Project::laid_over` has
+/// named, and with `options`. In `argc` and `argv`, the argument
 /// `--overwrite-edits` sets the option of that name, and `--allow-deletions` clears
 /// `refuse_deletions`. Prints the report or the error, and returns the exit status: 0, 1 for an
 /// error, or 2 for another argument.
@@ -272,8 +260,8 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
 ///
 ///     if (const Diagnostics found = check(project); found.has_errors()) std::cerr << found;
 ///
-/// It works on a copy in a temporary directory, with the installed modules of the saved project.
-/// `options.directory` names that folder, and otherwise `Project::saved_in` does.
+/// It works on a copy in a temporary directory, which includes the folder that `options.directory`
+/// or `Project::laid_over` names.
 /// @throws Error if the project cannot be saved, or if the options name an unknown rule.
 [[nodiscard]] Diagnostics check(const Project& project, const CheckOptions& options = {});
 

@@ -10,14 +10,14 @@
 
 namespace tfpp::testing {
 
-/// Passes if `check` reports no errors and no warnings. The failure message lists them all. The
-/// message also names what was not checked, which fails with `CheckOptions::fail_on_notes`.
+/// Passes if `check` reports no errors and no warnings. The failure message lists them all.
 ///
 ///     BOOST_TEST(checks_clean(doc));
 ///     BOOST_TEST(checks_clean(doc, {.target = target(terraform, "1.5")}));
 ///
-/// It cannot tell for a directory without Terraform files, or for a lone root or local module that
-/// calls or reads another folder.
+/// It cannot tell for a path without Terraform files, or for a lone root or local module that calls
+/// or reads another folder. Neither can it for a directory or a project with a note, which says
+/// what was not checked. For a single document or file, the message only names the notes.
 /// @throws Error if `options` names an unknown rule, or if a file of a project cannot be written.
 Verdict checks_clean(const Subject& subject, const CheckOptions& options = {});
 /// Checks several documents as the files of one module.

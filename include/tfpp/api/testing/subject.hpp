@@ -37,7 +37,7 @@ namespace testing {
 class Subject {
  public:
   // NOLINTBEGIN(google-explicit-constructor): implicit conversion is this type's purpose.
-  Subject(const Document& document) noexcept;
+  Subject(const Document& document);
   Subject(const Loaded& loaded);
   Subject(const LoadedDirectory& directory);
   template <std::same_as<std::filesystem::path> Path>

@@ -6,6 +6,7 @@
 
 #include <concepts>
 #include <string>
+#include <utility>
 
 namespace tfpp {
 
@@ -19,6 +20,8 @@ concept AssertionResult = std::constructible_from<T, bool> &&
   result.failure_message();
 };
 
+class NegatedVerdict;
+
 }  // namespace detail
 
 namespace testing {
@@ -31,7 +34,7 @@ namespace testing {
 ///     if (const auto found = has_resource(doc, "aws_vpc"); !found) std::cerr << found;
 ///
 /// Each framework prints the message on failure. A predicate that cannot tell fails, and is
-/// `undecided`. So `!` means "did not pass": to assert that a block is absent, use `none(...)`.
+/// `undecided`. An assertion of `!verdict` in Boost.Test or GoogleTest then fails too.
 class [[nodiscard]] Verdict {
  public:
   /// Creates a verdict that has `passed` or not, with `message` as its explanation.
@@ -41,6 +44,9 @@ class [[nodiscard]] Verdict {
 
   /// Returns true if the predicate passed.
   [[nodiscard]] explicit operator bool() const noexcept { return passed_; }
+  /// Returns what converts to true unless the predicate passed, as in `if (!verdict)`. As a whole
+  /// assertion, `BOOST_TEST(!verdict)`, it holds only if the verdict is not `undecided` either.
+  [[nodiscard]] detail::NegatedVerdict operator!() const;
   /// Returns true if the predicate failed because it cannot tell: a value is unknown, something was
   /// left out or did not load, or an expectation is invalid.
   [[nodiscard]] bool undecided() const noexcept { return undecided_; }
@@ -68,6 +74,49 @@ class [[nodiscard]] Verdict {
 };
 
 }  // namespace testing
+
+namespace detail {
+
+/// The result of `!verdict`. Boost.Test applies `!!` to the value of each assertion, so the number
+/// of negations tells `BOOST_TEST(!verdict)`, which has three, from `if (!verdict)`.
+class NegatedVerdict {
+ public:
+  explicit NegatedVerdict(testing::Verdict verdict, unsigned negations = 1) noexcept
+      : verdict_(std::move(verdict)), negations_(negations) {}
+
+  [[nodiscard]] NegatedVerdict operator!() const {
+    return NegatedVerdict(verdict_, negations_ + 1);
+  }
+
+  operator bool() const noexcept {  // NOLINT(google-explicit-constructor): `!` must give a bool
+    const bool passed = static_cast<bool>(verdict_);
+    if (negations_ % 2 == 0) return passed;
+    return !passed && (negations_ == 1 || !verdict_.undecided());
+  }
+
+  template <AssertionResult T>
+  operator T() const {  // NOLINT(google-explicit-constructor): required by EXPECT_FALSE
+    T result(static_cast<bool>(!!*this));
+    result << verdict_.message();
+    return result;
+  }
+
+  template <TextStream Stream>
+  friend Stream& operator<<(Stream& stream, const NegatedVerdict& negated) {
+    return write_text(stream, negated.verdict_.message());
+  }
+
+ private:
+  testing::Verdict verdict_;
+  unsigned negations_;
+};
+
+}  // namespace detail
+
+inline detail::NegatedVerdict testing::Verdict::operator!() const {
+  return detail::NegatedVerdict(*this);
+}
+
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -104,8 +104,10 @@ class ValueReader {
 
   /// Returns false if the reader is absent. An explicit `null` exists.
   [[nodiscard]] bool exists() const noexcept { return static_cast<bool>(node_); }
-  /// Returns `exists()`, not the value. A stored `false` gives true.
-  explicit operator bool() const noexcept { return exists(); }
+  /// Returns `exists()`.
+  /// @throws Error if the value is `false`, where the condition might mean either `exists()` or
+  ///   `as_bool()`.
+  explicit operator bool() const;
 
   /// Returns the kind of the value, or `null` if it is absent. Takes constant time except for raw
   /// strings, which may have to be parsed.
@@ -200,32 +202,34 @@ class ValueReader {
 
   /// Returns the number of list elements or object members, or 0 for other kinds. Takes linear
   /// time.
-  [[nodiscard]] std::size_t size() const noexcept;
-  /// Returns whether `size()` is 0, which includes all values other than lists and objects.
-  [[nodiscard]] bool empty() const noexcept { return size() == 0; }
+  /// @throws Error for an expression, whose elements only Terraform knows. So do `empty`, `begin`,
+  ///   `members` and `[]`; test `is_expr()` first.
+  [[nodiscard]] std::size_t size() const;
+  /// Returns whether `size()` is 0.
+  [[nodiscard]] bool empty() const { return size() == 0; }
 
-  /// Iterates over the elements of a list. The range is empty for other kinds.
+  /// Iterates over the elements of a list. The range is empty for any other literal.
   ///
   ///     for (const ValueReader zone : doc.local("zones")) std::cout << zone.as_string();
-  [[nodiscard]] Iterator begin() const noexcept;
+  [[nodiscard]] Iterator begin() const;
   [[nodiscard]] Iterator end() const noexcept;
 
-  /// Returns the members of an object in order. The result is empty for other kinds.
+  /// Returns the members of an object in order. It is empty for any other literal.
   ///
   ///     for (const ObjectMember& tag : web.get("tags").members()) std::cout << tag.name;
   [[nodiscard]] std::vector<ObjectMember> members() const;
 
   /// Returns a list element, or an absent reader if `index` is out of range. Takes linear time.
-  [[nodiscard]] ValueReader operator[](std::size_t index) const noexcept;
+  [[nodiscard]] ValueReader operator[](std::size_t index) const;
   /// Returns an object member, or an absent reader if there is no such key. Takes linear time.
   ///
   ///     web.get("tags")["Name"].as_string();  // "web"
-  [[nodiscard]] ValueReader operator[](std::string_view name) const noexcept;
-  [[nodiscard]] ValueReader operator[](const char* name) const noexcept {
+  [[nodiscard]] ValueReader operator[](std::string_view name) const;
+  [[nodiscard]] ValueReader operator[](const char* name) const {
     return name == nullptr ? ValueReader() : (*this)[std::string_view(name)];
   }
   /// Disambiguates the literal 0, which also converts to `const char*`.
-  [[nodiscard]] ValueReader operator[](int index) const noexcept {
+  [[nodiscard]] ValueReader operator[](int index) const {
     return (*this)[static_cast<std::size_t>(index)];
   }
 
@@ -260,7 +264,7 @@ class ValueReader {
   /// Prints the value as compact JSON. An absent value prints nothing.
   template <detail::TextStream Stream>
   friend Stream& operator<<(Stream& stream, const ValueReader& value) {
-    return detail::write_text(stream, value ? value.json() : std::string());
+    return detail::write_text(stream, value.exists() ? value.json() : std::string());
   }
 
   /// Reports a value that cannot be used.
@@ -281,6 +285,9 @@ class ValueReader {
 
   /// Returns `node()`, or throws if the value is absent.
   [[nodiscard]] detail::ValueRef existing() const;
+
+  /// Throws `Error` if the value is an expression.
+  void require_literal() const;
 
   [[nodiscard]] bool is_raw_template() const noexcept;
 
@@ -352,11 +359,16 @@ inline const ValuePlace& place_of(const ValueReader& value) noexcept {
   return Access::place(value);
 }
 
+/// Returns `value`, or an absent reader for an expression, whose parts cannot be read.
+inline ValueReader if_literal(const ValueReader& value) {
+  return value.is_expr() ? ValueReader({}, place_of(value)) : value;
+}
+
 /// Calls `f(const ObjectMember&)` for the members of an object. Unlike `members`, allocates
 /// nothing.
 template <class F>
 void for_each_object_member(const ValueReader& object, const F& f) {
-  if (!object) return;
+  if (!object.exists()) return;
   for (const auto [key, value] : node_of(object).members())
     f(ObjectMember{key.text(), {key, place_of(object)}, {value, place_of(object)}});
 }

@@ -52,13 +52,13 @@ TFPP_INLINE Diagnostics check(const Loaded& loaded, const CheckOptions& options)
   detail::check_names(options);
   Diagnostics found = detail::enabled(loaded.diagnostics(), options);
   // Checking the document loads its text again, which reproduces the load errors.
-  return detail::LoadErrors(found).are_fatal() ? found : check(*loaded, options);
+  return detail::LoadErrors(found).are_fatal() ? found : check(loaded.partial(), options);
 }
 
 TFPP_INLINE Diagnostics check(const LoadedDirectory& directory, const CheckOptions& options) {
   CheckOptions own = options;
   if (!own.target) own.target = detail::loaded_target(directory);
-  if (own.schemas == nullptr) own.schemas = detail::supplied_schemas(*directory);
+  if (own.schemas == nullptr) own.schemas = detail::supplied_schemas(directory.partial());
   const std::optional<LoadedDirectory> reloaded = detail::reloaded_for(directory, own.target);
   detail::LoadedFolders called;
   return detail::check_directory(reloaded ? *reloaded : directory, own, called);

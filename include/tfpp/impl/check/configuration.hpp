@@ -48,7 +48,7 @@ class ConfigurationCheck {
     drop_confirmed(late.list());
     add(late, Scrutiny::full);
     out.sort();
-    if (wants_only_failure &&
+    if (wants_only_failure && !has_dropped_problems_ &&
         std::ranges::count(problems_, Severity::error, &CheckProblem::severity) == 0) {
       // A plan warns of these too.
       std::erase_if(problems_, [](const CheckProblem& one) {
@@ -59,6 +59,12 @@ class ConfigurationCheck {
     CheckDiagnostics diagnostics(documents_, &root_.schemas());
     out.add(diagnostics.report(problems_));
     out.add(diagnostics.report(notes_));
+    // The problems that filled the list may have been silenced since.
+    const auto says_so = [](const Diagnostic& one) {
+      return one.violates(rules::too_many_problems);
+    };
+    if (has_dropped_problems_ && std::none_of(out.begin(), out.end(), says_so))
+      out.add(too_many_problems());
     return has_copies_ ? without_repeats(out) : out;
   }
 
@@ -124,6 +130,7 @@ class ConfigurationCheck {
   }
 
   void add(CheckProblems& found, Scrutiny scrutiny) {
+    has_dropped_problems_ = has_dropped_problems_ || found.is_full();
     for (CheckProblem& problem : found.list()) {
       // Native syntax allows a duplicate key; see `CheckDiagnostics`.
       const bool is_fatal = problem.severity == Severity::error &&
@@ -158,6 +165,7 @@ class ConfigurationCheck {
   /// The user's directories that have been checked, and whether one was loaded more than once.
   std::unordered_set<std::string> identities_{};
   bool has_copies_ = false;
+  bool has_dropped_problems_ = false;
   /// The modules that calls lead to from the root module.
   std::unordered_set<const CheckedModule*> called_{};
   /// The notes about functions, each of which is given once.

@@ -62,6 +62,13 @@ inline CheckPhase phase_of(const Finding& finding) noexcept {
   return CheckPhase::any;
 }
 
+inline Diagnostic too_many_problems() {
+  return to_diagnostic({rules::too_many_problems,
+                        "The module has more problems than one check reports, so a file without "
+                        "findings may be wrong too. Check the whole directory, fix its problems "
+                        "or disable their rule, and check again."});
+}
+
 /// Converts problems to diagnostics: filters, locates and sorts them.
 class CheckDiagnostics {
  public:
@@ -92,7 +99,7 @@ class CheckDiagnostics {
                 [](const Found& a, const Found& b) { return a.order() < b.order(); });
     Diagnostics out;
     for (Found& one : found) out.add(std::move(one.diagnostic));
-    if (is_too_long && out.notes().empty()) out.add(too_many());
+    if (is_too_long && out.notes().empty()) out.add(too_many_problems());
     return out;
   }
 
@@ -170,11 +177,6 @@ class CheckDiagnostics {
         nested.content == grammar::Content::provider_schema)
       return block;
     return nested.name == grammar::provisioner_block.name ? item : node;
-  }
-
-  static Diagnostic too_many() {
-    return to_diagnostic({rules::too_many_problems,
-                          "Further problems are not shown. Fix the ones above and check again."});
   }
 
   [[nodiscard]] Diagnostic report(CheckProblem& problem) {

@@ -12,7 +12,8 @@ namespace tfpp::detail {
 inline Diagnostics check_directory(const LoadedDirectory& loaded, const CheckOptions& options,
                                    LoadedFolders& called) {
   check_names(options);
-  const Schemas* schemas = options.schemas != nullptr ? options.schemas : supplied_schemas(*loaded);
+  const Schemas* schemas =
+      options.schemas != nullptr ? options.schemas : supplied_schemas(loaded.partial());
   return check_loaded(with_schemas(loaded, {.target = options.target, .schemas = schemas}), options,
                       called);
 }

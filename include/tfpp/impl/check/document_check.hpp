@@ -79,7 +79,7 @@ class DocumentCheck {
     const bool is_original = source_.is_loaded && source_.has_errors && text == source_.text;
     const Loaded loaded = load_with_schemas(std::move(text), load_options());
     // The text has no trace of what an added document has lost.
-    if (!is_original && !source_.loss.empty() && DocumentAccess::loss(*loaded).empty())
+    if (!is_original && !source_.loss.empty() && DocumentAccess::loss(loaded.partial()).empty())
       return loss_diagnostics(source_.loss);
     return check_result(loaded);
   }
@@ -90,15 +90,17 @@ class DocumentCheck {
     if (!errors.are_fatal()) {
       const bool is_whole =
           document_.kind() == FileKind::configuration && !errors.may_lack_blocks();
-      const CheckedModule module(*loaded, {{&*loaded}}, target_, options_.directory, is_whole);
+      const CheckedModule module(loaded.partial(), {{&loaded.partial()}}, target_,
+                                 options_.directory, is_whole);
       found = downgrade_unread(module, found);
       const CheckOptions options = errors.adapted(options_);
       found.add(
-          enabled(errors.elsewhere(ConfigurationCheck(options, module).run({&*loaded})), options_));
+          enabled(errors.elsewhere(ConfigurationCheck(options, module).run({&loaded.partial()})),
+                  options_));
     }
-    found = with_lines(presented(found, target_), *loaded);
+    found = with_lines(presented(found, target_), loaded.partial());
     const std::vector<ModuleFile> files{{source_.name, &document_}};
-    if (options_.lint) found.add(enabled(lint_built(files, *loaded), options_));
+    if (options_.lint) found.add(enabled(lint_built(files, loaded.partial()), options_));
     return with_mistakes(std::move(found), enabled(mistakes_in(files), options_), files);
   }
 

@@ -58,10 +58,8 @@ struct HeldFiles {
   bool is_project = false;
   /// The schemas that it was conformed or loaded with, or null. `stage` keeps them alive.
   const Schemas* schemas = nullptr;
-  /// The folder that `Project::saved_in` has named, or nothing.
+  /// The folder that `Project::laid_over` has named, or nothing.
   std::string saved_in{};
-  /// Whether it sees the other files in that folder.
-  bool is_laid_over = false;
   /// Checks the holder, which must still exist.
   std::function<Diagnostics(const CheckOptions&)> check{};
   /// Loads the first of `folders` from a temporary copy, which lasts as long as `copy`.

@@ -80,7 +80,7 @@ class ModuleFilesCheck {
     }
     LoadedFolders called;
     Diagnostics found = with_lines(check_directory(module, options_, called), module);
-    if (options_.lint) found.add(enabled(lint_built(files_, *module), options_));
+    if (options_.lint) found.add(enabled(lint_built(files_, module.partial()), options_));
     return with_mistakes(std::move(found), enabled(mistakes_in(files_), options_), files_);
   }
 

@@ -36,12 +36,12 @@ class InterfaceBuilder {
   SchemaWord input(const BlockView& variable) {
     const ValueReader fallback = variable.get("default");
     std::string notes;
-    if (fallback && !is_set(variable, "sensitive"))
+    if (fallback.exists() && !is_set(variable, "sensitive"))
       notes = joined({"\n\nDefault: ", fallback.json()});
     for (const BlockView& rule : variable.blocks("validation"))
       notes += joined({"\n\nMust satisfy `", readable(rule.get("condition")),
                        "`: ", readable(rule.get("error_message"))});
-    SchemaWord flags = fallback ? Record::optional : Record::required;
+    SchemaWord flags = fallback.exists() ? Record::optional : Record::required;
     if (variable.get("nullable").try_as<bool>().value_or(true)) flags |= Record::nullable;
     return item(variable, constraint_of(variable.get("type")).type(), flags, notes);
   }
@@ -49,10 +49,10 @@ class InterfaceBuilder {
   SchemaWord output(const BlockView& block, ModuleScope& scope) {
     scope.enter(block);
     const ValueReader declared = block.get("type");
-    return item(
-        block,
-        declared ? constraint_of(declared).type() : scope.evaluate(block.get("value")).value.type(),
-        Record::computed, {});
+    return item(block,
+                declared.exists() ? constraint_of(declared).type()
+                                  : scope.evaluate(block.get("value")).value.type(),
+                Record::computed, {});
   }
 
   SchemaWord item(const BlockView& block, const EvaluatedType& of, SchemaWord flags,
@@ -60,7 +60,7 @@ class InterfaceBuilder {
     ImageBuilder::Notes notes{};
     notes[Record::description] = image_.text(readable(block.get("description")) + more);
     notes[Record::deprecation] = image_.text(readable(block.get("deprecated")));
-    if (block.get("deprecated")) flags |= Record::deprecated;
+    if (block.get("deprecated").exists()) flags |= Record::deprecated;
     if (is_set(block, "sensitive")) flags |= Record::sensitive;
     return image_.item(image_.text(block.label(0)), type(of), flags | Record::nested, notes);
   }
@@ -103,7 +103,7 @@ class InterfaceBuilder {
   }
 
   static std::string readable(const ValueReader& value) {
-    if (!value) return {};
+    if (!value.exists()) return {};
     if (value.is_expr()) return to_native(value.as_expr());
     return value.is_string() ? value.as_string() : value.json();
   }
@@ -113,12 +113,13 @@ class InterfaceBuilder {
 
 TFPP_INLINE ModuleInterface interface_of(const LoadedDirectory& directory) {
   // The overrides have been applied, so the merged document can stand for all files.
-  const CheckedModule module(*directory, {{&*directory}}, std::nullopt, directory.path());
+  const CheckedModule module(directory.partial(), {{&directory.partial()}}, std::nullopt,
+                             directory.path());
   ModuleFolders folders(module);
   CheckProblems ignored;
   TypedValues tree(module, folders, /*is_root=*/false, ignored);
   TypedValues::RuleScope planned(tree);
-  return InterfaceBuilder().build(*directory, planned);
+  return InterfaceBuilder().build(directory.partial(), planned);
 }
 
 }  // namespace tfpp::detail

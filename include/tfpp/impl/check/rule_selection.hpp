@@ -48,14 +48,13 @@ inline void check_names(const CheckOptions& options) {
   for (const std::string& id : options.errors) check(id, "raise the severity of");
 }
 
-/// Applies `disabled`, `errors` and `fail_on_notes` to the diagnostics.
+/// Applies `disabled` and `errors` to the diagnostics.
 inline Diagnostics enabled(const Diagnostics& found, const CheckOptions& options) {
   Diagnostics out;
   for (Diagnostic& diagnostic : found.with_notes()) {
     if (is_one_of(options.disabled, diagnostic.rule)) continue;
     // What is too deep to parse still loads, but it cannot pass a check.
-    if (is_one_of(options.errors, diagnostic.rule) || diagnostic.violates(rules::too_deep) ||
-        (options.fail_on_notes && diagnostic.severity == Severity::note))
+    if (is_one_of(options.errors, diagnostic.rule) || diagnostic.violates(rules::too_deep))
       diagnostic.severity = Severity::error;
     out.add(std::move(diagnostic));
   }

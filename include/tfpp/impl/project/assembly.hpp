@@ -95,7 +95,7 @@ class Assembly {
   /// @throws Error if a folder is missing, if roots form a cycle, or if two files have one path.
   Assembly(const std::vector<Root>& roots, const std::vector<LocalModule>& modules,
            const FolderContent& own, const std::optional<Target>& target,
-           const std::shared_ptr<FolderReader>& reader)
+           const std::shared_ptr<FolderReader>& reader, bool is_laid_over)
       : order_(root_order(roots)),
         target_(target),
         saved_in_(reader->folder()),
@@ -105,7 +105,7 @@ class Assembly {
     for (const LocalModule& module : modules) claim_folder(folders, Access::content(module));
     for (const LocalModule& module : modules) modules_.insert(module.path());
     for (const auto& folder : folders) handed_back_.folders.insert(folder.second->path);
-    if (own.is_laid_over) hand_written_.emplace(reader, handed_back_);
+    if (is_laid_over) hand_written_.emplace(reader, handed_back_);
     add_folder(own);
     for (const auto& [path, file] : files_) loose_.insert(path);
     for (const auto& [path, document] : documents_) loose_.insert(path);
@@ -125,7 +125,7 @@ class Assembly {
       : order_{folder.path},
         saved_in_(saved_folder_of(folder, order_, directory)),
         handed_back_{folder.handed_back, {folder.path}} {
-    if (folder.is_laid_over)
+    if (!saved_in_.empty())
       hand_written_.emplace(std::make_shared<FolderReader>(saved_in_), handed_back_);
     for (const FolderLink& call : folder.calls) modules_.insert(call.path);
     add_folder(folder);

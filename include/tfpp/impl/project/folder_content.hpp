@@ -76,10 +76,8 @@ struct FolderContent {
   std::set<std::string, std::less<>> withdrawn{};
   /// The schemas that `conform` has given to the folder, or null.
   std::shared_ptr<const Schemas> schemas{};
-  /// The folder that `Project::saved_in` has named, or nothing.
+  /// The folder that `Project::laid_over` has named, or nothing.
   std::string saved_in{};
-  /// Whether `Project::laid_over` has named it.
-  bool is_laid_over = false;
   /// The paths that `Project::hand_back` has named.
   std::set<std::string> handed_back{};
   /// Only a project's own folder has these.

@@ -22,7 +22,7 @@ struct ComparedFolder {
     if (!loaded)
       throw Error(joined({"cannot compare ", folder.path, ", which has errors:\n",
                           staging.located(loaded.diagnostics()).text()}));
-    configuration = *loaded;
+    configuration = loaded.partial();
     for (const auto& [path, file] : staging.files())
       others[path.substr(path_in(folder.path, "").size())] = file.text.str();
     for (const std::string& name : configuration_names(folder, {})) others.erase(name);
@@ -62,7 +62,7 @@ inline ReportedChanges changes_between(const ComparedFolder& before, const Compa
       add({ChangeKind::changed, address, {}, "(contents)", "(other contents)"});
       continue;
     }
-    const ReportedChanges own = compare(*a, *b, options.comments);
+    const ReportedChanges own = compare(a.partial(), b.partial(), options.comments);
     add_file_report(all.report, name, own.report);
     for (const Change& one : own.changes) {
       const char* const dot = one.address.empty() || one.path.empty() ? "" : ".";

@@ -100,7 +100,7 @@ class FolderEdit : public Watch {
       throw Error(joined({"cannot edit the directory ", folder_->path,
                           ", because a file does not load:\n", file.diagnostics().text()}));
     }
-    return *std::move(file);
+    return std::move(file).partial();
   }
 
   /// Returns the edit that holds the draft of a text. Edits inside its callback share that draft.

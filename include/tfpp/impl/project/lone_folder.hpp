@@ -31,7 +31,7 @@ class LoneFolder {
     LoadedFolders called{.saved_root = staging_.saved_root(folder_.path)};
     const Diagnostics found = check_directory(module, assembly_.with_own_schemas(options), called);
     for (Diagnostic& diagnostic : staging_.located(found).with_notes()) {
-      if (!misses_called_module(diagnostic, *module)) out.add(std::move(diagnostic));
+      if (!misses_called_module(diagnostic, module.partial())) out.add(std::move(diagnostic));
     }
     ProjectRules own;
     own.check_copies(folder_);

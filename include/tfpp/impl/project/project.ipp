@@ -44,18 +44,12 @@ TFPP_INLINE Project& Project::copy(std::string_view path,
   return *this;
 }
 
-TFPP_INLINE Project& Project::saved_in(const PathText& folder) & TFPP_LIFETIMEBOUND {
-  if (folder.empty()) throw Error("saved_in needs a directory; write \".\" for the current one");
+TFPP_INLINE Project& Project::laid_over(const PathText& folder) & TFPP_LIFETIMEBOUND {
+  if (folder.empty()) throw Error("laid_over needs a directory; write \".\" for the current one");
   own_.own_content().saved_in = folder;
   for (Root& root : roots_) locate(root.own_content());
   for (LocalModule& module : modules_) locate(module.own_content());
   return *this;
-}
-
-TFPP_INLINE Project& Project::laid_over(const PathText& folder) & TFPP_LIFETIMEBOUND {
-  if (folder.empty()) throw Error("laid_over needs a directory; write \".\" for the current one");
-  own_.own_content().is_laid_over = true;
-  return saved_in(folder);
 }
 
 TFPP_INLINE Project& Project::hand_back(std::string_view path) & TFPP_LIFETIMEBOUND {
@@ -68,7 +62,6 @@ TFPP_INLINE Project& Project::hand_back(std::string_view path) & TFPP_LIFETIMEBO
 TFPP_INLINE void Project::locate(detail::FolderContent& folder) const {
   folder.handed_back = detail::Access::content(own_).handed_back;
   folder.saved_in = detail::Access::content(own_).saved_in;
-  folder.is_laid_over = detail::Access::content(own_).is_laid_over;
 }
 
 TFPP_INLINE Project& Project::move_scope(std::string_view from, std::string_view to,
@@ -108,8 +101,12 @@ TFPP_INLINE Assembly assembly_of(const Project& project, const std::optional<Tar
                                  const std::string& directory) {
   const std::string folder =
       saved_folder_of(Access::own_files(project), project.in_order(), directory);
-  return {project.roots(), project.modules(), Access::own_files(project), target,
-          std::make_shared<FolderReader>(folder)};
+  return {project.roots(),
+          project.modules(),
+          Access::own_files(project),
+          target,
+          std::make_shared<FolderReader>(folder),
+          !folder.empty()};
 }
 
 TFPP_INLINE void edit_folders(const std::vector<FolderContent*>& folders, ModuleEdit edit) {
@@ -138,8 +135,7 @@ inline void present_assembly(Assembly assembled, HeldFiles& files) {
   files.saved_in = assembly.saved_in();
   files.documents = assembly.documents();
   for (const auto& [path, file] : assembly.files()) files.texts.emplace(path, file.text);
-  files.is_laid_over = assembly.hand_written() != nullptr;
-  if (!files.is_laid_over) return;
+  if (files.saved_in.empty()) return;
   for (const std::string& folder : assembly.with_called(files.folders)) {
     const FolderContent whole = assembly.with_all_files({folder});
     for (const auto& [name, document] : whole.documents)
@@ -160,7 +156,7 @@ TFPP_INLINE void present_folder(const FolderContent& folder, HeldFiles& files) {
 TFPP_INLINE const Memo& stamp_folder(const FolderContent& folder, Stamp& stamp) {
   stamp.add(folder.path);
   stamp.add(folder.saved_in);
-  if (folder.is_laid_over) stamp.add_unknown();
+  if (!folder.saved_in.empty()) stamp.add_unknown();
   stamp.add(folder.edits);
   stamp.add(folder.schemas.get(), folder.has_partial_backend ? 1 : 0);
   for (const std::size_t size : {folder.calls.size(), folder.reads.size(), folder.requests.size(),

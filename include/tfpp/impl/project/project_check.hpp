@@ -218,8 +218,8 @@ inline Diagnostics check_project(const Assembly& assembly, const FolderContent& 
       const LoadedDirectory& other = loaded.at(link.path);
       if (!other) continue;
       if (!read_roots.contains(link.path))
-        read_roots.emplace(link.path,
-                           ReadRoot{link.path, &*other, NullOutputs(other, options.target)});
+        read_roots.emplace(
+            link.path, ReadRoot{link.path, &other.partial(), NullOutputs(other, options.target)});
       read[remote_state_name(link.path)] = &read_roots.at(link.path);
     }
     CheckOptions own = described;

@@ -52,7 +52,7 @@ class ProjectLint {
       files.push_back({path_in(folder.path, name), &document});
     const auto shared = assembly_.documents().find(path_in(folder.path, shared_outputs_file));
     if (shared != assembly_.documents().end()) files.push_back({shared->first, &shared->second});
-    found_.add(lint_built(files, *loaded));
+    found_.add(lint_built(files, loaded.partial()));
     for_each_call(folder, [&](const FolderLink& call, bool is_added) {
       if (is_added) return;
       called_.insert(call.path + '/');

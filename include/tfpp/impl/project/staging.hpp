@@ -131,7 +131,8 @@ class Staging {
     std::unique_ptr<Lines>& lines = lines_[path];
     if (lines == nullptr)
       lines = std::make_unique<Lines>(
-          built->second, *load(files_.at(path).text.str(), {.name = path, .target = target_}));
+          built->second,
+          load(files_.at(path).text.str(), {.name = path, .target = target_}).partial());
     return lines.get();
   }
 

@@ -65,7 +65,7 @@ BOOST_AUTO_TEST_CASE(find_blocks_by_name_address_and_pattern) {
 
   BOOST_TEST(!has_resource(doc, "aws_instance.we"));
   BOOST_TEST(!has_resource(doc, "aws_inst"));
-  BOOST_TEST(!has_resource(doc, "aws_instance.web.x"));
+  BOOST_TEST(has_resource(doc, "aws_instance.web.x").undecided());
   BOOST_TEST(!has_data_source(doc, "aws_instance"));
   BOOST_TEST(!has_provider(doc, "aws.west", with("region", "eu")));
   BOOST_TEST(!has_provider(doc, "aws.east"));
@@ -136,7 +136,8 @@ BOOST_AUTO_TEST_CASE(reach_nested_blocks_loaded_or_built) {
                std::string::npos);
     BOOST_TEST(web(with("lifecycle", Object{{"prevent_destroy", true}}))
                    .message()
-                   .ends_with("\n  lifecycle.ignore_changes: expected nothing, found [\"tags\"]"));
+                   .ends_with("\n  lifecycle.ignore_changes: expected nothing, found [\"tags\"] "
+                              "(use superset, or exactly)"));
     BOOST_TEST(
         web(with("provisioner.remote-exec.script", "make"))
             .message()
@@ -155,7 +156,8 @@ BOOST_AUTO_TEST_CASE(reject_a_path_through_several_elements_without_an_index) {
                  .message()
                  .ends_with(expected));
   // An ambiguous path does not count as absent.
-  BOOST_TEST(!has_resource(network(), "aws_instance.web", without("ebs_block_device.volume_size")));
+  BOOST_TEST(has_resource(network(), "aws_instance.web", without("ebs_block_device.volume_size"))
+                 .undecided());
 }
 
 BOOST_AUTO_TEST_CASE(do_not_guess_the_value_of_an_expression) {
@@ -167,10 +169,10 @@ BOOST_AUTO_TEST_CASE(do_not_guess_the_value_of_an_expression) {
   BOOST_TEST(has_resource(doc, "t", with("tags.b")).message().ends_with(found),
              has_resource(doc, "t", with("tags.b")));
   BOOST_TEST(has_resource(doc, "t", without("tags.b")).message().ends_with(found));
-  BOOST_TEST(!has_resource(doc, "t", without("tags[0]")));
-  BOOST_TEST(!has_resource(doc, "t", with("tags", superset({{"b", absent()}}))));
+  BOOST_TEST(has_resource(doc, "t", without("tags[0]")).undecided());
+  BOOST_TEST(has_resource(doc, "t", with("tags", superset({{"b", absent()}}))).undecided());
   const Document keyed = Document().add(Resource("t", "x").set("tags", Object{{var("k"), 1}}));
-  BOOST_TEST(!has_resource(keyed, "t", with("tags", {{"var.k", 1}})));
+  BOOST_TEST(has_resource(keyed, "t", with("tags", {{"var.k", 1}})).undecided());
   BOOST_TEST(has_resource(keyed, "t", with("tags", Object{{var("k"), 1}})));
 }
 
@@ -189,7 +191,7 @@ BOOST_AUTO_TEST_CASE(reach_blocks_within_blocks_loaded_or_built) {
     BOOST_TEST(x(with("a", Object{{"b", List{{{"n", 1}}}}, {"c", List{{{"n", 2}}}}})));
     BOOST_TEST(x(with("a", superset(Object{{"c", List{{{"n", 2}}}}}))));
     BOOST_TEST(!x(with("a", Object{{"b", List{{{"n", 1}}}}, {"c", List{{{"n", 3}}}}})));
-    BOOST_TEST(!x(with("a", Object{{"b", List{{{"n", 1}}}}})));
+    BOOST_TEST(x(with("a", Object{{"b", List{{{"n", 1}}}}})).undecided());
   }
 }
 
@@ -327,7 +329,7 @@ BOOST_AUTO_TEST_CASE(always_fail_if_the_subject_does_not_load) {
   for (const Verdict& verdict :
        {has_output(invalid, "o"), none(invalid, resources()), count_is(invalid, resources(), 0),
         all(invalid, outputs(), with("value"))}) {
-    BOOST_TEST(!verdict);
+    BOOST_TEST(verdict.undecided());
     BOOST_TEST(verdict.message().starts_with(
                    "the text does not load:\n<text>:1:1: error: Unclosed object"),
                verdict.message());
@@ -337,11 +339,11 @@ BOOST_AUTO_TEST_CASE(always_fail_if_the_subject_does_not_load) {
 BOOST_AUTO_TEST_CASE(always_fail_for_an_invalid_expectation) {
   const Document doc = network();
   for (const Expectation& invalid : {with("a..b"), without("a["), with("ami", regex("("))}) {
-    BOOST_TEST(!has_output(doc, "ip", invalid));
-    BOOST_TEST(!none(doc, outputs("ip"), invalid));
-    BOOST_TEST(!none(doc, outputs("missing"), invalid));
-    BOOST_TEST(!count_is(doc, outputs("ip"), 0, invalid));
-    BOOST_TEST(!all(doc, outputs("ip"), invalid));
+    BOOST_TEST(has_output(doc, "ip", invalid).undecided());
+    BOOST_TEST(none(doc, outputs("ip"), invalid).undecided());
+    BOOST_TEST(none(doc, outputs("missing"), invalid).undecided());
+    BOOST_TEST(count_is(doc, outputs("ip"), 0, invalid).undecided());
+    BOOST_TEST(all(doc, outputs("ip"), invalid).undecided());
   }
   BOOST_TEST(has_output(doc, "ip", with("a..b"))
                  .message()
@@ -354,8 +356,8 @@ BOOST_AUTO_TEST_CASE(tolerate_malformed_names) {
        {"", ".", "..", "a.", "*", "*.*", "[", "\xff", "aws_instance."})
     static_cast<void>(has_resource(doc, name));
   BOOST_TEST(has_resource(doc, "*.*"));
-  BOOST_TEST(!has_resource(doc, "*.*.*"));
-  BOOST_TEST(!has_resource(doc, ""));
+  BOOST_TEST(has_resource(doc, "*.*.*").undecided());
+  BOOST_TEST(has_resource(doc, "").undecided());
 }
 
 BOOST_AUTO_TEST_SUITE_END()

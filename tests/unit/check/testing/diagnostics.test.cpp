@@ -31,7 +31,7 @@ BOOST_AUTO_TEST_CASE(a_valid_configuration_is_clean) {
   BOOST_TEST(checks_clean(directory.path() / "main.tf.json"));
   BOOST_TEST(!checks_clean(load(undeclared)));
   BOOST_TEST(!checks_clean(load("{")));
-  BOOST_TEST(!checks_clean(directory.path() / "none.tf.json"));
+  BOOST_TEST(checks_clean(directory.path() / "none.tf.json").undecided());
   // The files are valid together, but not on their own.
   directory.write(
       {{"main.tf.json", undeclared}, {"variables.tf.json", R"({"variable":{"w":{}}})"}});
@@ -92,13 +92,13 @@ BOOST_AUTO_TEST_CASE(what_was_not_checked_is_named_and_can_fail) {
   const Document doc = Document().add(Module("vpc").source("acme/vpc/aws").set("cidrr", 1));
   const Root root = Root("r").add(doc);
   const Project project = Project().add(root);
-  const auto expect_note = [](const auto& subject) {
+  const auto expect_note = [](const auto& subject, bool covers_modules = false) {
     const auto passed = checks_clean(subject);
-    BOOST_TEST(passed);
+    BOOST_TEST((covers_modules ? passed.undecided() : static_cast<bool>(passed)), passed);
     BOOST_TEST(passed.message().find("\"vpc\" was not checked") != std::string::npos, passed);
     BOOST_TEST(has_diagnostic(check(subject), "uninstalled-module", "module.vpc"));
     BOOST_TEST(!checks_clean(subject, {.errors = {"uninstalled-module"}}));
-    BOOST_TEST(!checks_clean(subject, {.fail_on_notes = true}));
+    BOOST_TEST(checks_clean(subject, {.disabled = {"uninstalled-module"}}));
   };
   expect_note(doc);
   for (const CheckOptions& options :
@@ -106,9 +106,8 @@ BOOST_AUTO_TEST_CASE(what_was_not_checked_is_named_and_can_fail) {
     BOOST_TEST(check(doc, options).with_notes().at(0).built_at.has_value());
   expect_note(load(to_json(doc)));
   expect_note(ModuleFiles{&doc});
-  expect_note(root);
-  expect_note(project);
-  BOOST_TEST(checks_clean(Document().add(Output("o").value(1)), {.fail_on_notes = true}));
+  expect_note(root, /*covers_modules=*/true);
+  expect_note(project, /*covers_modules=*/true);
 }
 
 BOOST_AUTO_TEST_CASE(a_plan_shows_that_a_validation_rejects_a_value) {

@@ -57,7 +57,7 @@ BOOST_AUTO_TEST_CASE(passes_for_an_identical_file) {
   BOOST_TEST(matches_golden(doc, file));
   BOOST_TEST(matches_golden(doc, directory.path() / "new/c.json", {.layout = Layout::compact}));
   BOOST_TEST(matches_golden(load(to_json(doc)), file));
-  BOOST_TEST(!matches_golden(load("{"), file));
+  BOOST_TEST(matches_golden(load("{"), file).undecided());
 }
 
 BOOST_AUTO_TEST_CASE(explains_how_to_create_a_missing_file) {
@@ -84,7 +84,7 @@ BOOST_AUTO_TEST_CASE(writes_the_file_on_request) {
   BOOST_TEST(!matches_golden(Document(), file));
   update.set("1");
   BOOST_TEST(matches_golden(doc, directory.path() / "a_override.tf.json"));
-  BOOST_TEST(!matches_golden(doc, directory.path() / "a.txt"));
+  BOOST_TEST(matches_golden(doc, directory.path() / "a.txt").undecided());
 }
 
 BOOST_AUTO_TEST_CASE(writes_nothing_under_ci) {
@@ -143,7 +143,7 @@ BOOST_AUTO_TEST_CASE(shows_the_first_line_that_differs_if_nothing_else_does) {
                             "  expected the end of the text\n"
                             "  found    \"{\"" +
                             hint));
-  BOOST_TEST(!matches_golden(doc, directory.path()));
+  BOOST_TEST(matches_golden(doc, directory.path()).undecided());
 }
 
 BOOST_AUTO_TEST_CASE(hides_the_default_of_a_sensitive_variable) {

@@ -86,9 +86,9 @@ BOOST_AUTO_TEST_CASE(rules_out_many_absent_resources) {
     BOOST_TEST(none(doc, resources("aws_instance.retired_" + std::to_string(i))));
 }
 
-BOOST_AUTO_TEST_CASE(guards_each_resource_against_destruction) {
+BOOST_AUTO_TEST_CASE(guards_each_planned_resource) {
   const Plan plan = plan_of(server_count);
-  for (std::size_t i = 0; i < server_count; ++i) BOOST_TEST(none(plan, destroys(address(i))));
+  for (std::size_t i = 0; i < server_count; ++i) BOOST_TEST(count_is(plan, creates(address(i)), 1));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

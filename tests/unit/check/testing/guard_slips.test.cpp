@@ -117,11 +117,6 @@ BOOST_AUTO_TEST_CASE(the_schemas_of_a_file_check_and_plan_its_root) {
   BOOST_TEST(!plan_offline(Project().add(root)).at("r").ok);
 }
 
-BOOST_AUTO_TEST_CASE(a_guard_against_destruction_warns_that_an_offline_plan_only_creates) {
-  const Loaded doc = native("resource t_db a {\nzones = [\"a\"]\nencrypted = false\n}");
-  BOOST_TEST(warns(none(plan_offline(*doc), destroys()), "empty state"));
-}
-
 BOOST_AUTO_TEST_CASE(a_message_hides_what_a_schema_calls_sensitive) {
   const Schemas schemas = *parse_schemas(R"({"format_version": "1.0", "provider_schemas": {
     "registry.terraform.io/hashicorp/t": {"resource_schemas": {"t_db": {"block": {

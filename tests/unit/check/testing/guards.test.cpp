@@ -75,8 +75,8 @@ BOOST_AUTO_TEST_CASE(a_schema_converts_both_sides) {
   BOOST_TEST(matches(R"(name = "8.0")", with("name", 8.0)) == "????");
   BOOST_TEST(matches(R"(public = "0")", with("public", true)) == "nnnn");
   BOOST_TEST(matches("zones = [22]", with("zones", contains("22"))) == "?y?y");
-  BOOST_TEST(matches(R"(groups = ["b", "a", "a"])", with("groups", List{"a", "b"})) == "nyny");
-  BOOST_TEST(matches(R"(groups = ["b", "a"])", with("groups", List{"a"})) == "nnnn");
+  BOOST_TEST(matches(R"(groups = ["b", "a", "a"])", with("groups", List{"a", "b"})) == "?y?y");
+  BOOST_TEST(matches(R"(groups = ["b", "a"])", with("groups", List{"a"})) == "????");
 }
 
 BOOST_AUTO_TEST_CASE(a_matcher_for_another_kind_of_value_cannot_tell) {
@@ -477,7 +477,7 @@ BOOST_AUTO_TEST_CASE(a_generated_class_selects_its_type) {
   BOOST_TEST(none(doc, resources<built_in::Data>("b")));
   BOOST_TEST(none(doc, data_sources<built_in::data::RemoteState>()));
   BOOST_TEST(count_is(plan_offline(doc), creates<built_in::Data>("a"), 1, with("input", 1)));
-  BOOST_TEST(none(plan_offline(doc), destroys<built_in::Data>()));
+  BOOST_TEST(none(plan_offline(doc), creates<built_in::Data>("z")));
 }
 
 BOOST_AUTO_TEST_CASE(a_misspelled_key_cannot_tell_where_it_decides_the_verdict) {

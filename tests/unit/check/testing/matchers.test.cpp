@@ -68,11 +68,11 @@ BOOST_AUTO_TEST_CASE(plain_values_match_equivalent_values) {
   BOOST_TEST(both("1", 1) == R"x(v: expected 1, found "1" (they differ only in type))x");
   BOOST_TEST(both(nullptr, "b") == R"(v: expected "b", found null)");
   BOOST_TEST(both(List{1, 2}, List{1, 3}) == "v[1]: expected 3, found 2");
-  BOOST_TEST(both(List{1, 2}, List{1}) == "v[1]: expected nothing, found 2");
+  BOOST_TEST(both(List{1, 2}, exactly(List{1})) == "v[1]: expected nothing, found 2");
   BOOST_TEST(both(List{1}, List{1, 2}) == "v[1]: expected 2, found nothing");
   BOOST_TEST(both(1, List{1}) ==
              "v: expected [1], found 1 (it is a number; compare it with a number)");
-  BOOST_TEST(both({{"a", {{"b c", 1}, {"d", 2}}}}, Object{{"a", {{"b c", 2}}}}) ==
+  BOOST_TEST(both({{"a", {{"b c", 1}, {"d", 2}}}}, exactly({{"a", {{"b c", 2}}}})) ==
              "v.a[\"b c\"]: expected 2, found 1\n"
              "v.a.d: expected nothing, found 2");
   BOOST_TEST(built(var("a"), "${var.a}") == R"(v: expected "$${var.a}", found "${var.a}")");
@@ -97,7 +97,8 @@ BOOST_AUTO_TEST_CASE(braces_take_matchers_for_members) {
   BOOST_TEST(both({{"a", {{"b", 1.5}}}}, Object{{"a", {{"b", 1.5}}}}) == "");
   BOOST_TEST(
       both({{"a", {{"b", 1.5}}}, {"c", 1}}, {{"a", {{"b", close_to(1.4, 0.2)}}}, {"c", 1}}) == "");
-  BOOST_TEST(both({{"a", 1}, {"b", 2}}, {{"a", 1}}) == "v.b: expected nothing, found 2");
+  BOOST_TEST(both({{"a", 1}, {"b", 2}}, {{"a", 1}}) ==
+             "v.b: expected nothing, found 2 (use superset, or exactly)");
   BOOST_TEST(both(Object{}, {{"a", 1}, {"c", absent()}}) == "v.a: expected 1, found nothing");
   BOOST_TEST(both("x", {{"a", regex("y")}}) ==
              R"(v: expected {"a": a string matching /y/}, found "x" )"
@@ -117,12 +118,14 @@ BOOST_AUTO_TEST_CASE(superset_allows_extra_members_at_any_depth) {
              "v.a: expected nothing, found 1");
   BOOST_TEST(both(value, superset({{"e", List{Object{}, Object{}}}})) ==
              "v.e[1]: expected {}, found nothing");
-  BOOST_TEST(both(List{1, 2}, superset(List{1})) == "v[1]: expected nothing, found 2");
+  BOOST_TEST(
+      both(List{1, 2}, superset(List{1})) ==
+      "v: expected [1], found [1,2] (it has more elements; use contains, elements or exactly)");
   BOOST_TEST(both(value, exactly(value)) == "");
   // superset does not affect sibling members.
   BOOST_TEST(both({{"a", {{"x", 1}, {"y", 2}}}, {"b", {{"x", 1}, {"y", 2}}}},
                   {{"a", superset({{"x", 1}})}, {"b", {{"x", 1}}}}) ==
-             "v.b.y: expected nothing, found 2");
+             "v.b.y: expected nothing, found 2 (use superset, or exactly)");
 }
 
 BOOST_AUTO_TEST_CASE(regex_searches_text) {

@@ -95,7 +95,7 @@ BOOST_AUTO_TEST_CASE(a_replaced_object_is_not_left_out_by_its_new_values) {
   const Plan plan =
       parse_plan(R"({"resource_changes": [{"address": "x_db.a", "type": "x_db", "change":
     {"actions": ["delete", "create"], "before": {"env": "prod"}, "after": {"env": "dev"}}}]})");
-  BOOST_TEST(!none(plan, destroys().where(with("env", "prod"))));
+  BOOST_TEST(none(plan, destroys().where(with("env", "prod"))).undecided());
   BOOST_TEST(none(plan, destroys().where(with("env", "test"))));
 }
 

@@ -76,9 +76,9 @@ BOOST_AUTO_TEST_CASE(a_pin_does_not_hide_a_loss) {
   const Verdict unpinned = keeps_addresses(calling("db", "~> 1.0"), calling("db", "~> 1.0"));
   const Document pinned = calling("db", "1.0.0");
   BOOST_TEST(says(unpinned.message(), {"pin a remote module", "modules(\"db\")"}));
-  BOOST_TEST(!keeps_addresses(calling("db", "~> 1.0"), pinned));
-  BOOST_TEST(!keeps_addresses(pinned, calling("db", "2.0.0")));
-  BOOST_TEST(!keeps_addresses(pinned, calling("store", "1.0.0")));
+  BOOST_TEST(keeps_addresses(calling("db", "~> 1.0"), pinned).undecided());
+  BOOST_TEST(keeps_addresses(pinned, calling("db", "2.0.0")).undecided());
+  BOOST_TEST(keeps_addresses(pinned, calling("store", "1.0.0")).undecided());
   BOOST_TEST(result_of(keeps_addresses(pinned, calling("store", "1.0.0"), modules("db"))) ==
              "fails");
 }
@@ -117,7 +117,7 @@ BOOST_AUTO_TEST_CASE(a_moved_block_does_not_hide_a_loss) {
   Document after = Document().add(Variable("n"), Resource("a_vm", "w").count(0));
   BOOST_TEST(says(keeps_addresses(before, after).message(), {"add a moved block"}));
   after.add(Moved("a_vm.v", "a_vm.w"));
-  BOOST_TEST(!keeps_addresses(before, after));
+  BOOST_TEST(keeps_addresses(before, after).undecided());
 }
 
 BOOST_AUTO_TEST_CASE(advice_to_save_with_moves_reports_the_loss) {

@@ -40,7 +40,7 @@ BOOST_AUTO_TEST_CASE(lists_the_actual_references_on_failure) {
              "output.name does not refer to aws_vpc.main; it refers to nothing");
   BOOST_TEST(references(doc, "aws_subnet.b", "aws_vpc.main").message() ==
              "there is no aws_subnet.b that could refer to aws_vpc.main");
-  BOOST_TEST(!references(load("["), "a.b", "c.d"));
+  BOOST_TEST(references(load("["), "a.b", "c.d").undecided());
 }
 
 BOOST_AUTO_TEST_CASE(compares_the_attributes_after_the_address) {

@@ -36,7 +36,7 @@ BOOST_AUTO_TEST_CASE(shows_the_diagnostics_on_failure) {
              "    5 |     }\n"
              "      |     ^\n"
              "  The argument \"value\" is required, but it is not set.");
-  BOOST_TEST(!round_trips(load("{")));
+  BOOST_TEST(round_trips(load("{")).undecided());
 }
 
 BOOST_AUTO_TEST_CASE(does_not_throw_for_an_unwritable_document) {

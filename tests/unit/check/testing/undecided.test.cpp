@@ -93,7 +93,7 @@ BOOST_AUTO_TEST_CASE(a_known_difference_decides) {
   const std::string body = "v = { a = var.v, b = [1, var.v, 3] }";
   BOOST_TEST(matches(body, with("v", Object{{"a", 1}, {"b", List{1, 2, 3}}})) == "?");
   BOOST_TEST(matches(body, with("v", Object{{"a", 1}, {"b", List{1, 2, 4}}})) == "no");
-  BOOST_TEST(matches(body, with("v", Object{{"a", 1}})) == "no");
+  BOOST_TEST(matches(body, with("v", exactly({{"a", 1}}))) == "no");
   BOOST_TEST(matches(body, with("v.b", contains(3))) == "yes");
   BOOST_TEST(matches(body, with("v.b", contains(2))) == "?");
   BOOST_TEST(matches(body, with("v.b", contains_in_order(2, 3))) == "?");
@@ -147,7 +147,7 @@ BOOST_AUTO_TEST_CASE(a_file_that_was_not_read_fails_every_predicate) {
   for (const Verdict& verdict :
        {none(path, resources()), has_output(path, "o"), references(path, "*", "*"),
         round_trips(path), checks_clean(path), matches_golden(path, path / "a.tf.json")}) {
-    BOOST_TEST(!verdict);
+    BOOST_TEST(verdict.undecided());
     BOOST_TEST(says(verdict.message(), {"main.tofu"}));
   }
   BOOST_TEST(has_resource(load_directory(path, {.target = target(opentofu, "1.11")}), "t.x"));

@@ -62,6 +62,20 @@ BOOST_AUTO_TEST_CASE(converts_to_a_googletest_assertion_result) {
   static_assert(!std::is_convertible_v<Verdict, int>);
 }
 
+BOOST_AUTO_TEST_CASE(an_assertion_of_the_negation_fails_if_the_verdict_cannot_tell) {
+  const Verdict open = Verdict::cannot_tell("it is unknown");
+  BOOST_TEST(printed(!open) == " ['it is unknown' evaluates to false]");
+  BOOST_TEST(printed(!Verdict(true, "it is")) == " ['it is' evaluates to false]");
+  BOOST_TEST(printed(!Verdict(false, "it is not")) == "");
+  BOOST_TEST(printed(!!open) != "");
+  BOOST_TEST(printed(!!Verdict(true, "it is")) == "");
+  const AssertionResult result = !open;
+  BOOST_TEST((!result.success && result.message == "it is unknown"));
+  // A program that prints a failure still does so.
+  const bool has_failed = !open;
+  BOOST_TEST(has_failed);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace testing_verdict_tests

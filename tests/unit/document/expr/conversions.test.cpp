@@ -144,10 +144,10 @@ BOOST_AUTO_TEST_CASE(a_repeated_key_throws_wherever_an_object_is_made) {
 }
 
 BOOST_AUTO_TEST_CASE(a_loaded_block_that_repeats_a_nested_block_stays_readable) {
-  const Loaded loaded = load(R"({"resource": {"a": {"b": {"c": {"d": {}, "d": {}}}}}})");
+  const Loaded loaded = load(R"({"resource": {"a": {"b": {"c": {"D": {}, "D": {}}}}}})");
   const ValueReader block = loaded->at("a.b").get("c");
-  BOOST_TEST(to_native(block) == "{ d = {}, d = {} }");
-  BOOST_TEST(to_native(block.as_expr()) == "{ d = {}, d = {} }");
+  BOOST_TEST(to_native(block) == "{ D = {}, D = {} }");
+  BOOST_TEST(to_native(block.as_expr()) == "{ D = {}, D = {} }");
 }
 
 BOOST_AUTO_TEST_CASE(a_list_or_object_can_take_itself_and_survives_a_failure) {

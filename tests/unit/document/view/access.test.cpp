@@ -203,9 +203,9 @@ BOOST_AUTO_TEST_CASE(reads_values_of_every_kind) {
 BOOST_AUTO_TEST_CASE(a_conversion_error_names_the_block_and_argument) {
   const Resource r =
       Resource("a", "b").set("e", var("x")).set("big", number("1e400")).set("h", 1.5);
-  BOOST_TEST(rejects(
-      [&] { return r.get("e").as_string(); },
-      {"resource \"a\" \"b\" (access.test.cpp:", ", e: ", "the expression `var.x`", "as_expr()"}));
+  BOOST_TEST(
+      rejects([&] { return r.get("e").as_string(); },
+              {"resource \"a\" \"b\" (access.test.cpp:", ", e: ", "an expression", "as_expr()"}));
   BOOST_TEST(rejects([&] { return r.get("h").as_string(); },
                      {"h: expected a string, but found a number"}));
   BOOST_TEST(rejects([&] { return r.get("h").as_int(); }, {"h: the number is not an integer"}));

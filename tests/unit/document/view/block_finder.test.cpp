@@ -92,11 +92,12 @@ BOOST_AUTO_TEST_CASE(finds_every_address_reported_for_random_documents, *tfpp_te
     BOOST_TEST_INFO_SCOPE("document " << number << ", damaged to " << json);
     const Loaded loaded = load(json, built.load);
     check_blocks(built.document);
-    check_blocks(*loaded);
-    from_load += check_diagnostics(*loaded, loaded.diagnostics());
+    check_blocks(loaded.partial());
+    from_load += check_diagnostics(loaded.partial(), loaded.diagnostics());
     from_check += check_diagnostics(built.document, check(built.document));
-    from_check += check_diagnostics(*loaded, check(loaded));
-    from_diff += check_changes(built.document, *loaded) + check_changes(previous, built.document);
+    from_check += check_diagnostics(loaded.partial(), check(loaded));
+    from_diff +=
+        check_changes(built.document, loaded.partial()) + check_changes(previous, built.document);
     kinds.insert(built.document.kind());
     previous = built.document;
   }
@@ -118,8 +119,8 @@ BOOST_AUTO_TEST_CASE(finds_the_block_of_a_diagnostic_among_its_siblings) {
     const Loaded loaded = load(json);
     BOOST_TEST_REQUIRE(!loaded.diagnostics().empty());
     const Diagnostic& last = loaded.diagnostics()[loaded.diagnostics().size() - 1];
-    BOOST_TEST(
-        (detail::node_of(loaded->at(last.address)) == detail::node_of(loaded->blocks().at(1))));
+    BOOST_TEST((detail::node_of(loaded.partial().at(last.address)) ==
+                detail::node_of(loaded.partial().blocks().at(1))));
   }
 }
 

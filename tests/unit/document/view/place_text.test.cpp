@@ -63,7 +63,7 @@ BOOST_AUTO_TEST_CASE(survives_overrides_scopes_and_edits) {
        {.name = "b.tf.json", .text = json},
        {.name = "override.tf", .text = "resource \"t\" \"a\" {\n  y = \"override.tf:2\"\n}\n"}},
       {}));
-  doc.erase("var.s_unused").rename("t.s_a", "t.c");
+  doc.erase("var.s_unused").rename("t.s_a", "t.c", {.moved = false});
   for (const char* mark : {"a.tf:3", "a.tf:6", "a.tf:11", "a.tf:12", "b.tf.json:3", "b.tf.json:4",
                            "b.tf.json:6", "override.tf:2"})
     BOOST_TEST(place(Document(doc), mark) == mark);
@@ -82,7 +82,7 @@ BOOST_AUTO_TEST_CASE(is_less_exact_where_the_text_does_not_tell) {
 BOOST_AUTO_TEST_CASE(is_found_in_a_text_that_was_cut_off) {
   const std::string whole = json;
   for (std::size_t size = 0; size < whole.size(); ++size) {
-    const std::string found = place(*load(whole.substr(0, size)), "b.tf.json:3");
+    const std::string found = place(load(whole.substr(0, size)).partial(), "b.tf.json:3");
     BOOST_TEST((found.empty() || found == "line 3"), found);
   }
 }

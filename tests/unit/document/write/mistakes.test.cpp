@@ -195,8 +195,8 @@ BOOST_AUTO_TEST_CASE(a_scope_hides_no_mistake) {
 
 BOOST_AUTO_TEST_CASE(editing_keeps_apart_what_is_meant_and_what_is_not) {
   const std::vector<std::function<Document(Document)>> edits{
-      [](Document doc) { return doc.rename("t_r.logs", "t_r.other"); },
-      [](Document doc) { return doc.rename("t_r.a", "t_r.b"); },
+      [](Document doc) { return doc.rename("t_r.logs", "t_r.other", {.moved = false}); },
+      [](Document doc) { return doc.rename("t_r.a", "t_r.b", {.moved = false}); },
       [](Document doc) {
         doc.edit<Resource>("t_r.a", [](Resource& block) { block.set_in("input.more", 1); });
         return doc;

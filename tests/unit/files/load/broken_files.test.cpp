@@ -20,7 +20,7 @@ struct File {
   const char* name;
   const char* text;
 
-  [[nodiscard]] Document read() const { return *load(text, {.name = name}); }
+  [[nodiscard]] Document read() const { return load(text, {.name = name}).partial(); }
 };
 
 constexpr std::array broken_files{
@@ -83,7 +83,7 @@ BOOST_AUTO_TEST_CASE(the_loss_follows_the_content) {
     expect_refusal(broken);
     expect_refusal(conform(broken, Schemas()));
     expect_refusal(sound().add(broken));
-    Document merged = *load(to_json(sound()));
+    Document merged = load(to_json(sound())).partial();
     BOOST_TEST(merge(merged, broken).empty());
     expect_refusal(merged);
     Document overridden = sound();
@@ -94,7 +94,7 @@ BOOST_AUTO_TEST_CASE(the_loss_follows_the_content) {
     expect_refusal(scoped);
     const ScratchDirectory folder;
     folder.write({{file.name, file.text}});
-    expect_refusal(*load_directory(folder.path()));
+    expect_refusal(load_directory(folder.path()).partial());
   }
 }
 
@@ -134,16 +134,16 @@ BOOST_AUTO_TEST_CASE(an_edit_that_throws_takes_the_loss_back) {
 BOOST_AUTO_TEST_CASE(a_file_that_exists_but_cannot_be_read_is_lost) {
   const ScratchDirectory folder;
   folder.write({{"base.tf", std::string(100'000, '\0')}});
-  expect_refusal(*load_file(folder.path() / "base.tf"));
-  expect_refusal(*load_directory(folder.path()));
+  expect_refusal(load_file(folder.path() / "base.tf").partial());
+  expect_refusal(load_directory(folder.path()).partial());
 }
 
 BOOST_AUTO_TEST_CASE(a_missing_or_blank_file_can_be_filled_and_saved) {
   const ScratchDirectory folder;
   folder.write({{"blank.tf.json", "\n"}});
   for (const char* name : {"missing.tf.json", "missing.tf", "blank.tf.json"})
-    BOOST_TEST(load_file(folder.path() / name)->add(sound()).save(folder.path() / name));
-  BOOST_TEST(load_directory(folder.path() / "missing")->save(folder.path() / "new.tf"));
+    BOOST_TEST(load_file(folder.path() / name).partial().add(sound()).save(folder.path() / name));
+  BOOST_TEST(load_directory(folder.path() / "missing").partial().save(folder.path() / "new.tf"));
 }
 
 BOOST_AUTO_TEST_CASE(a_file_that_was_read_completely_can_be_repaired) {
@@ -151,10 +151,10 @@ BOOST_AUTO_TEST_CASE(a_file_that_was_read_completely_can_be_repaired) {
                            File{"a.tf.json", R"({"output": {"o": {"value": "${1 +}"}}})"}}) {
     Loaded loaded = load(file.text, {.name = file.name});
     BOOST_TEST(!loaded);
-    loaded->edit<Output>("output.o", [](Output& output) { output.value(1); });
-    BOOST_TEST(round_trips(*loaded));
+    loaded.partial().edit<Output>("output.o", [](Output& output) { output.value(1); });
+    BOOST_TEST(round_trips(loaded.partial()));
     const ScratchDirectory folder;
-    BOOST_TEST(loaded->save(folder.path() / file.name));
+    BOOST_TEST(loaded.partial().save(folder.path() / file.name));
   }
 }
 

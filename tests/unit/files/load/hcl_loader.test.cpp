@@ -17,7 +17,7 @@ Loaded native(const std::string& text) {
   return load(text, {.name = "main.tf", .target = target(terraform, "1.11")});
 }
 std::string json_of(const std::string& text) {
-  return to_json(*native(text), {.layout = Layout::compact});
+  return to_json(native(text).partial(), {.layout = Layout::compact});
 }
 
 std::string first_problem(const std::string& text) {

@@ -100,14 +100,15 @@ std::string stored_form(Items items) {
 void check_against_second_pass(const std::string& text, const LoadOptions& options = {}) {
   BOOST_TEST_CONTEXT(text) {
     Loaded loaded = load(text, options);
-    Reloaded expected = reload(DocumentAccess::source(*loaded), FileKind::configuration, text);
+    Reloaded expected =
+        reload(DocumentAccess::source(loaded.partial()), FileKind::configuration, text);
     if (expected.needs_reading) JsonReading::apply(expected.document);
     exempt_unfinished_blocks(expected.document, options.name == "override.tf.json");
-    BOOST_TEST((stored_form(detail::tape_of(*loaded).items()) ==
+    BOOST_TEST((stored_form(detail::tape_of(loaded.partial()).items()) ==
                 stored_form(detail::tape_of(expected.document).items())));
-    BOOST_REQUIRE(loaded->size() == expected.document.size());
-    for (std::size_t i = 0; i < loaded->size(); ++i) {
-      const BlockTree::Entry& entry = detail::tree_of(*loaded).entries()[i];
+    BOOST_REQUIRE(loaded.partial().size() == expected.document.size());
+    for (std::size_t i = 0; i < loaded.partial().size(); ++i) {
+      const BlockTree::Entry& entry = detail::tree_of(loaded.partial()).entries()[i];
       BOOST_TEST(entry.block == detail::tree_of(expected.document).entries()[i].block);
       BOOST_TEST(entry.origin == detail::tree_of(expected.document).entries()[i].origin);
     }
@@ -116,7 +117,8 @@ void check_against_second_pass(const std::string& text, const LoadOptions& optio
 
 bool is_folded(const std::string& form) {
   const Loaded loaded = load("{" + group(dynamic("ingress", form)) + "}");
-  return static_cast<bool>(detail::tape_of(*loaded).cursor<BlockRef>().items().block("ingress"));
+  return static_cast<bool>(
+      detail::tape_of(loaded.partial()).cursor<BlockRef>().items().block("ingress"));
 }
 
 BOOST_AUTO_TEST_SUITE(once_folding)

@@ -47,11 +47,11 @@ Failure find_fault(const RandomDocument& random) {
     seen << loaded.diagnostics();
     return {"diagnostics " + std::string(loaded.diagnostics().begin()->rule), seen.str()};
   }
-  if (const std::string again = tfpp::to_json(*loaded, random.write); again != text)
+  if (const std::string again = tfpp::to_json(loaded.partial(), random.write); again != text)
     return {"other bytes", again};
-  for (const tfpp::BlockView& block : loaded->blocks()) {
+  for (const tfpp::BlockView& block : loaded.partial().blocks()) {
     try {
-      if (loaded->at(block.address()).address() == block.address()) continue;
+      if (loaded.partial().at(block.address()).address() == block.address()) continue;
     } catch (const tfpp::Error&) {
     }
     return {"an address that finds no block", block.address()};
@@ -66,21 +66,21 @@ Failure find_fault(const RandomDocument& random) {
       const tfpp::Loaded in_order = tfpp::load(of_built, random.load);
       if (!is_expected(random, in_order)) return {"diagnostics of an ordered text", of_built};
       options.order = tfpp::Order::insertion;
-      if (const std::string again = tfpp::to_json(*in_order, options); again != of_built)
+      if (const std::string again = tfpp::to_json(in_order.partial(), options); again != of_built)
         return {"other bytes of an ordered text", of_built + "\n-- and --\n" + again};
     }
   }
   for (const auto order : {tfpp::Order::sorted, tfpp::Order::canonical}) {
     tfpp::WriteOptions options = random.write;
     options.order = order;
-    const std::string ordered = tfpp::to_json(*loaded, options);
-    if (!(*tfpp::load(ordered, random.load) == *loaded))
+    const std::string ordered = tfpp::to_json(loaded.partial(), options);
+    if (!(tfpp::load(ordered, random.load).partial() == loaded.partial()))
       return {"another document in another order", ordered};
   }
   const tfpp::Loaded again = tfpp::load(text, random.load);
-  if (!(*again == *loaded)) return {"another document when loaded again", text};
-  if (!random.is_decided_by_target && !(*loaded == random.document))
-    return {"another document", difference(random.document, *loaded)};
+  if (!(again.partial() == loaded.partial())) return {"another document when loaded again", text};
+  if (!random.is_decided_by_target && !(loaded.partial() == random.document))
+    return {"another document", difference(random.document, loaded.partial())};
   return {};
 }
 

@@ -94,7 +94,8 @@ BOOST_AUTO_TEST_CASE(the_order_of_generated_blocks_matters_in_every_json_form) {
 
 BOOST_AUTO_TEST_CASE(diff_escapes_control_characters) {
   const auto with = [](const std::string& value) {
-    return *load(R"({"odd\u001b": {"k\u009b\n": {"${a /*\u001b*/}": ")" + value + R"("}}})");
+    return load(R"({"odd\u001b": {"k\u009b\n": {"${a /*\u001b*/}": ")" + value + R"("}}})")
+        .partial();
   };
   for (const Difference& changes :
        {diff(with("a"), with("\\u202e")), diff(with("a"), Document())}) {

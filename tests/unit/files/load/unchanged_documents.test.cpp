@@ -104,7 +104,6 @@ std::vector<Edit> edits() {
        [](Document& d) {
          fill_variables(d, {{"v", "b"}});
        }},
-      {"remove_single_counts", [](Document& d) { remove_single_counts(d); }},
       {"require_used_providers",
        [](Document& d) {
          require_used_providers(d, {{"aws", "hashicorp/aws", "~> 5.0"}});
@@ -168,8 +167,8 @@ BOOST_AUTO_TEST_CASE(an_equal_block_from_another_place_is_a_change) {
 }
 
 BOOST_AUTO_TEST_CASE(adding_a_file_that_did_not_load_is_a_change) {
-  Document document = *load(json);
-  document.add(*load("{"));
+  Document document = load(json).partial();
+  document.add(load("{").partial());
   BOOST_TEST(!is_unchanged(document));
   expect_same_results(document);
 }

@@ -35,8 +35,10 @@ BOOST_AUTO_TEST_CASE(finds_the_path_at_an_offset) {
                   "prevent_destroy": true},
     "disk": [{"size": 1}, {"size": 2}]}}}})";
   const Loaded loaded = load(text);
-  const DocumentPlaces places(*loaded);
-  const auto at = [&](std::string_view what) { return path_at(*loaded, places, text.find(what)); };
+  const DocumentPlaces places(loaded.partial());
+  const auto at = [&](std::string_view what) {
+    return path_at(loaded.partial(), places, text.find(what));
+  };
   BOOST_TEST(at("\"ami\"") == "ami");
   BOOST_TEST(at("\"a\"") == "ami");
   BOOST_TEST(at("\"//\"") == "");
@@ -62,13 +64,13 @@ BOOST_AUTO_TEST_CASE(paths_lead_back_to_the_value_at_the_offset, *tfpp_test::ran
     tfpp_test::Parts parts;
     const tfpp_test::RandomDocument made = tfpp_test::any_document(random, parts);
     const Loaded loaded = load(to_json(made.document, made.write), made.load);
-    const DocumentPlaces places(*loaded);
-    for (const BlockView& block : loaded->blocks()) {
+    const DocumentPlaces places(loaded.partial());
+    for (const BlockView& block : loaded.partial().blocks()) {
       walk_block(detail::node_of(block), [&](const tfpp::detail::ValuePosition& position) {
         const auto span = places.find({detail::node_of(position.value)});
         if (!span) return;
         ++values;
-        const std::string path = path_at(*loaded, places, span->begin);
+        const std::string path = path_at(loaded.partial(), places, span->begin);
         if (path != position.path)
           BOOST_ERROR("document " << number << ": " << position.path << " is found as " << path);
       });

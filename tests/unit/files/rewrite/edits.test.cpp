@@ -69,7 +69,7 @@ BOOST_AUTO_TEST_CASE(renaming_and_erasing_touch_only_their_own_lines) {
 }
 )";
   Loaded loaded = load(text);
-  loaded->rename("aws_vpc.a", "aws_vpc.main");
+  loaded->rename("aws_vpc.a", "aws_vpc.main", {.moved = false});
   const std::string renamed =
       with(with(text, "{\"a\":", "{\"main\":"), "aws_vpc.a", "aws_vpc.main");
   BOOST_TEST(to_json(*loaded, as_loaded) == renamed);

@@ -146,10 +146,11 @@ BOOST_AUTO_TEST_CASE(renaming_in_a_test_file_changes_the_references_to_the_teste
   };
   Document tests = *load(named("db"), {.name = "a.tftest.hcl"});
   BOOST_CHECK_THROW(tests.rename("t.db", "t.x", {.moved = true}), Error);
-  BOOST_CHECK_THROW(tests.rename("t.db", "u.x"), Error);
+  BOOST_CHECK_THROW(tests.rename("t.db", "u.x", {.moved = false}), Error);
   BOOST_CHECK_THROW(tests.rename("var.a", "var.b"), Error);
   BOOST_CHECK_THROW(tests.rename("run.gone", "run.b"), Error);
-  BOOST_TEST(to_hcl(tests.rename("t.db", "t.x"), {.layout = Layout::as_loaded}) == named("x"));
+  BOOST_TEST(to_hcl(tests.rename("t.db", "t.x", {.moved = false}), {.layout = Layout::as_loaded}) ==
+             named("x"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

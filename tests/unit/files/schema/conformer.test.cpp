@@ -109,7 +109,7 @@ BOOST_AUTO_TEST_CASE(a_stream_is_written_like_a_document) {
 }
 
 BOOST_AUTO_TEST_CASE(agrees_with_the_loader_on_mutated_cases, *random_test()) {
-  const Schemas stub = *load_schemas(TFPP_TESTS "/unit/files/schema/stub.json");
+  const Schemas stub = load_schemas(TFPP_TESTS "/unit/files/schema/stub.json").partial();
   std::vector<RecordedCase> cases = recorded_cases();
   std::erase_if(cases, [](const RecordedCase& one) {
     return print(one.root).text.find("stub_") == std::string::npos;
@@ -119,10 +119,11 @@ BOOST_AUTO_TEST_CASE(agrees_with_the_loader_on_mutated_cases, *random_test()) {
   for (std::size_t round = 0; round < tfpp_test::sampled(1000) * test_rounds(); ++round) {
     const std::string text = print(mutator.next().root).text;
     const Loaded settled = load(text, {.schemas = &stub});
-    const Document conformed = conform(*load(text), stub);
+    const Document conformed = conform(load(text).partial(), stub);
     if (!check(settled).empty()) continue;
-    BOOST_TEST(to_json(*settled, {.layout = Layout::as_loaded}) == text);
-    BOOST_TEST(diff(conformed, *settled).empty(), text << diff(conformed, *settled));
+    BOOST_TEST(to_json(settled.partial(), {.layout = Layout::as_loaded}) == text);
+    BOOST_TEST(diff(conformed, settled.partial()).empty(),
+               text << diff(conformed, settled.partial()));
     BOOST_TEST(check(load(to_json(conformed)), {.schemas = &stub}).empty(), text);
   }
 }

@@ -44,7 +44,7 @@ BOOST_AUTO_TEST_CASE(predicates_follow_the_schemas) {
   const Document doc = settled(server(R"("tags":{"a":"b"},"boot":[{"size":1}])"));
   BOOST_TEST(testing::has_resource(doc, "shapes_server", with("boot.size", 1),
                                    with("boot[0].size", 1), with("boot", {{"size", 1}})));
-  BOOST_TEST(!testing::has_resource(doc, "shapes_server", with("tags[0].a", "b")));
+  BOOST_TEST(testing::has_resource(doc, "shapes_server", with("tags[0].a", "b")).undecided());
   BOOST_TEST(testing::checks_clean(doc));
   BOOST_TEST(testing::has_diagnostic(settled(server(R"("sise":1)")), "unsupported-argument"));
 }

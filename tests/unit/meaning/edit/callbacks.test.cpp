@@ -50,7 +50,7 @@ BOOST_AUTO_TEST_CASE(a_rename_conflicts_only_with_an_edit_of_a_block_that_it_cha
   Document doc = *load(text);
   const auto edit = [&](Resource& r) {
     r.set("y", 1);
-    doc.rename("t.a", "t.z");
+    doc.rename("t.a", "t.z", {.moved = false});
   };
   BOOST_CHECK_EXCEPTION(doc.edit<Resource>("t.user", edit), Error, says("would be lost"));
   BOOST_TEST(to_json(doc, {.layout = Layout::as_loaded}) == text);

@@ -101,11 +101,11 @@ BOOST_AUTO_TEST_CASE(renaming_and_renaming_back_restores_the_document) {
         const std::string other = address + "_renamed";
         Document after = before;
         const std::size_t references = tfpp_test::references_to(before, address);
-        after.rename(address, other);
+        after.rename(address, other, {.moved = false});
         BOOST_TEST(after.find(other).exists());
         BOOST_TEST(tfpp_test::references_to(after, address) == 0U);
         BOOST_TEST(tfpp_test::references_to(after, other) == references);
-        after.rename(other, address);
+        after.rename(other, address, {.moved = false});
         BOOST_TEST(text_of(after) == text_of(before));
       }
     }

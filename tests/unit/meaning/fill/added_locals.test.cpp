@@ -104,7 +104,8 @@ BOOST_AUTO_TEST_CASE(a_scope_or_a_rename_does_not_hide_the_local_value) {
   Scope(scoped, "app").add(with_hub());
   BOOST_TEST(scoped.erase("data.aws_vpc.app_given").erase("aws_vpc.app_hub").empty());
   Document renamed = with_hub();
-  renamed.rename(given, "data.aws_vpc.read").rename(hub, "aws_vpc.core");
+  renamed.rename(given, "data.aws_vpc.read", {.moved = false})
+      .rename(hub, "aws_vpc.core", {.moved = false});
   erase_by_condition(renamed, "data.aws_vpc.read");
   BOOST_TEST(renamed.erase("aws_vpc.core").empty());
 }
@@ -150,6 +151,25 @@ BOOST_AUTO_TEST_CASE(a_local_value_that_went_with_its_resource_cannot_be_erased_
   move_block(doc, "check.c", other);
   BOOST_CHECK_THROW(move_block(doc, local, other), Error);
   BOOST_TEST(errors_in(doc, other) == "");
+}
+
+BOOST_AUTO_TEST_CASE(the_local_value_follows_its_data_source_in_a_scope) {
+  Document doc = Document().add(Resource("aws_vpc", "hub"));
+  Scope outer(doc, "p_q");
+  outer.add(rendered());
+  Document renamed = doc;
+  renamed.rename("data.aws_vpc.p_q_given", "data.aws_vpc.other");
+  BOOST_TEST(renamed.locals().at(0).name == "p_q_hub_id_for_aws_vpc_other");
+  doc.erase("data.aws_vpc.p_q_given");
+  BOOST_TEST(doc.locals().empty());
+}
+
+BOOST_AUTO_TEST_CASE(move_block_throws_if_the_local_value_would_change) {
+  Document doc = with_hub();
+  const std::string name(doc.locals().at(0).name);
+  Document other = Document().add(Locals().set(name, "vpc-1"));
+  BOOST_CHECK_THROW(move_block(doc, given, other), Error);
+  BOOST_TEST((doc == with_hub() && other.size() == 1U));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -394,9 +394,10 @@ BOOST_AUTO_TEST_CASE(a_message_shows_no_credential) {
 }
 
 BOOST_AUTO_TEST_CASE(variables_may_stand_where_terraform_takes_only_constants) {
-  const Document model = *load(R"({"variable": {"env": {}},
+  const Document model = load(R"({"variable": {"env": {}},
     "terraform": {"backend": {"local": {"path": "${lower(var.env)}.tfstate"}}},
-    "resource": {"a_b": {"c": {"lifecycle": {"prevent_destroy": "${var.env == \"Prod\"}"}}}}})");
+    "resource": {"a_b": {"c": {"lifecycle": {"prevent_destroy": "${var.env == \"Prod\"}"}}}}})")
+                             .partial();
   const std::string expected =
       R"({"terraform":{"backend":{"local":{"path":"prod.tfstate"}}},)"
       R"("resource":{"a_b":{"c":{"lifecycle":{"prevent_destroy":true}}}}})";
@@ -699,7 +700,7 @@ BOOST_AUTO_TEST_CASE(a_string_for_a_dynamic_block_is_left_to_terraform_like_a_nu
 }
 
 BOOST_AUTO_TEST_CASE(an_unknown_block_named_locals_is_rendered_once) {
-  const Document model = *load("locals {\n  a = 1\n}\n", {.name = "a.tftest.hcl"});
+  const Document model = load("locals {\n  a = 1\n}\n", {.name = "a.tftest.hcl"}).partial();
   BOOST_TEST(render_template(model, Object()).size() == 1U);
 }
 

@@ -166,7 +166,6 @@ BOOST_AUTO_TEST_CASE(cannot_tell_about_what_is_left_out) {
   BOOST_TEST(all(plan, creates(), with("id")).undecided());
   BOOST_TEST(count_is(plan, creates("terraform_data.b"), 1));
   BOOST_TEST(none(plan, creates("module.other.*")));
-  BOOST_TEST(none(plan, destroys()));
   BOOST_TEST(is_no_op(plan_of(R"(module "m" { source = "acme/vpc/aws" })")).undecided());
 }
 
@@ -206,7 +205,7 @@ BOOST_AUTO_TEST_CASE(show_no_sensitive_value_in_addresses_or_errors) {
         "module \"m\" {\n source = \"./m\"\n v = sensitive(\"s3cr3t\")\n}\n",
         "variable \"v\" {}\nresource \"terraform_data\" \"a\" {\n" + body + "\n}\n");
     const Verdict verdict = is_no_op(plan);
-    BOOST_TEST(!verdict, body);
+    BOOST_TEST(verdict.undecided(), body);
     BOOST_TEST(verdict.message().find("s3cr3t") == std::string::npos, verdict);
   }
   const Plan wrong = plan_offline(

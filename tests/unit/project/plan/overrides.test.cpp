@@ -468,9 +468,11 @@ BOOST_AUTO_TEST_CASE(a_value_that_a_test_cannot_give_is_named) {
 }
 
 BOOST_AUTO_TEST_CASE(a_test_file_with_errors_is_refused) {
-  BOOST_CHECK_THROW(
-      static_cast<void>(Mocks().add(*load("variable { v = 1 }", {.name = "a.tftest.hcl"}))), Error);
-  BOOST_CHECK_EXCEPTION(static_cast<void>(Mocks().add(*load_file("none.tftest.hcl"))), Error,
+  BOOST_CHECK_THROW(static_cast<void>(Mocks().add(
+                        load("variable { v = 1 }", {.name = "a.tftest.hcl"}).partial())),
+                    Error);
+  BOOST_CHECK_EXCEPTION(static_cast<void>(Mocks().add(load_file("none.tftest.hcl").partial())),
+                        Error,
                         [](const Error& error) { return says(error.what(), {"is missing"}); });
 }
 

@@ -69,7 +69,8 @@ BOOST_AUTO_TEST_CASE(the_working_directory_is_that_of_the_root_module,
   }
   const tfpp::Plan in_memory = tfpp_test::plan_of(resource);
   BOOST_TEST(
-      !tfpp::testing::none(in_memory, tfpp::testing::creates(), tfpp::testing::with("input", "a")));
+      tfpp::testing::none(in_memory, tfpp::testing::creates(), tfpp::testing::with("input", "a"))
+          .undecided());
 }
 
 BOOST_AUTO_TEST_CASE(a_null_input_keeps_its_type) {

@@ -52,13 +52,13 @@ BOOST_AUTO_TEST_CASE(tell_unknown_values_from_known_and_missing_ones) {
   BOOST_TEST(creates(plan, "a_vm", with("tags.B", unknown()), with("tags.A", "1")));
   BOOST_TEST(!creates(plan, "a_vm", with("size", unknown())));
   BOOST_TEST(!creates(plan, "a_vm", with("nothing", unknown())));
-  BOOST_TEST(!creates(plan, "a_vm", with("id", "unknown")));
+  BOOST_TEST(creates(plan, "a_vm", with("id", "unknown")).undecided());
 }
 
 BOOST_AUTO_TEST_CASE(a_failed_plan_fails_every_predicate) {
   const Plan failed = parse_plan("{");
-  BOOST_TEST(!none(failed, destroys()));
-  BOOST_TEST(!is_no_op(failed));
+  BOOST_TEST(none(failed, destroys()).undecided());
+  BOOST_TEST(is_no_op(failed).undecided());
   BOOST_TEST(!is_no_op(sample()));
   BOOST_TEST(is_no_op(parse_plan(R"({"format_version": "1.2", "planned_values": {}})")));
 }
@@ -129,8 +129,9 @@ BOOST_AUTO_TEST_CASE(messages_hide_sensitive_keys_and_numbers) {
     "after": {"map": {"secret_key": 4711}, "list": [1, 4711]},
     "after_sensitive": {"map": true, "list": [false, true]}})");
   for (const Expectation& expected :
-       {with("map", Object{}), with("map.secret_ke"), with("list", List{1}), with("", Object{}),
-        with("list", contains(2)), with("map", {{"a", 1}}), with("list[1]", close_to(1, 1))}) {
+       {with("map", Object{}), with("map.secret_ke"), with("list", exactly(List{1})),
+        with("", Object{}), with("list", contains(2)), with("map", exactly({{"a", 1}})),
+        with("list[1]", close_to(1, 1))}) {
     const std::string message = creates(plan, "t", expected).message();
     BOOST_TEST(says(message, {"does not match"}));
     BOOST_TEST(message.find("4711") == std::string::npos, message);

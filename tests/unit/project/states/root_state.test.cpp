@@ -366,7 +366,7 @@ BOOST_AUTO_TEST_CASE(a_guard_takes_only_hand_written_files_from_a_saved_version)
                              : Project().add(root).file(path, text);
     with.save(out.path());
     BOOST_TEST(testing::keeps_addresses(out.path() / "a", with), path);
-    BOOST_TEST(!testing::keeps_addresses(out.path() / "a", Project().add(root)), path);
+    BOOST_TEST(testing::keeps_addresses(out.path() / "a", Project().add(root)).undecided(), path);
   }
 }
 
@@ -448,7 +448,7 @@ BOOST_AUTO_TEST_CASE(a_guard_cannot_tell_what_depends_on_the_folder_of_a_renamed
         .add(Resource("terraform_data", "x").for_each(expr(keys)));
   };
   for (const char* keys : {"toset([basename(path.cwd)])", R"(jsondecode(file("../d.json")))"}) {
-    BOOST_TEST(!testing::keeps_addresses(keyed("a", keys), keyed("eu/b", keys)), keys);
+    BOOST_TEST(testing::keeps_addresses(keyed("a", keys), keyed("eu/b", keys)).undecided(), keys);
     BOOST_TEST(testing::keeps_addresses(keyed("a", keys), keyed("a", keys)), keys);
   }
   const char* const fixed = "{ k = 1 }";

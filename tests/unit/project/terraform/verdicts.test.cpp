@@ -178,7 +178,7 @@ BOOST_AUTO_TEST_CASE(a_file_that_terraform_does_not_read_is_not_accepted) {
     const auto verdict = testing::accepted_by_terraform(
         Document(),
         {.program = TerraformProgram(program.path()), .file = file, .save = {.any_name = true}});
-    BOOST_TEST(!verdict);
+    BOOST_TEST(verdict.undecided());
     BOOST_TEST(has(verdict.message(), "does not read a file called"), verdict);
   }
 }

@@ -84,7 +84,7 @@ class InstanceTree {
 
   Traced local(ModuleInstance& module, std::string_view name) {
     const ValueReader source = module.facts.scope.local_source(name);
-    if (!source) return Traced::failed();
+    if (!source.exists()) return Traced::failed();
     const Site site{&module, {}, place_of(source).name};
     return once(module.values[node_of(source)], site,
                 [this, site, source] { return evaluate(site, source); });
@@ -178,7 +178,7 @@ class InstanceTree {
     const BlockInstances* const call = site.module->call;
     if (call == nullptr) return part_of(site.block);
     const ValueReader argument = call->arguments.get(site.block.label(0));
-    return call->site().in_file(argument ? part_of(argument) : part_of(call->block));
+    return call->site().in_file(argument.exists() ? part_of(argument) : part_of(call->block));
   }
 
   /// Returns whether Terraform, too, sees a mark that a part of `value` has.
@@ -251,7 +251,8 @@ class InstanceTree {
     std::optional<Traced> given;
     if (call == nullptr) {
       given = root_value(site);
-    } else if (const ValueReader argument = call->arguments.get(site.block.label(0))) {
+    } else if (const ValueReader argument = call->arguments.get(site.block.label(0));
+               argument.exists()) {
       given = evaluate(call->site(site.module->index), argument);
     }
     const Binding binding = binding_of(site.block, given ? &given->value : nullptr);
@@ -277,13 +278,13 @@ class InstanceTree {
   void list_instances(BlockInstances& block) {
     const Site site = block.site();
     const ValueReader source = InstanceList::source_in(block.block);
-    Traced all = source ? evaluate(site, source) : Traced();
+    Traced all = source.exists() ? evaluate(site, source) : Traced();
     const bool is_secret = deep_marks_of(all.value) != EvaluatedMarks::none;
     if (!is_marked(all.value, EvaluatedMarks::sensitive) &&
         !is_marked(all.value, EvaluatedMarks::ephemeral))
       all.value = unmarked(all.value);
     std::optional<Finding> problem;
-    if (source)
+    if (source.exists())
       problem =
           InstanceList::problem_of(block.module.facts.module, place_of(source).role(), all.value);
     if (problem && may_drop_marks_ && has_mark(marks_of(all.value), EvaluatedMarks::sensitive) &&

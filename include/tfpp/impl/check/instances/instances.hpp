@@ -46,8 +46,8 @@ struct InstanceList {
   /// Returns the argument that decides the instances of a block, if it has one.
   /// @param block has its overrides applied
   static ValueReader source_in(const BlockView& block) {
-    if (ValueReader count = block.get("count")) return count;
-    if (ValueReader each = block.get("for_each")) return each;
+    if (ValueReader count = block.get("count"); count.exists()) return count;
+    if (ValueReader each = block.get("for_each"); each.exists()) return each;
     return block.block(grammar::resource_lifecycle_block.name).get("enabled");
   }
 
@@ -68,14 +68,14 @@ struct InstanceList {
   /// `admits(their number)`.
   static InstanceList of(const ValueReader& source, const EvaluatedValue& value,
                          FunctionRef<bool(std::size_t)> admits) {
-    if (source && place_of(source).role() == grammar::Role::count) {
+    if (source.exists() && place_of(source).role() == grammar::Role::count) {
       const std::optional<std::size_t> count = count_of(value);
       return count && admits(*count) ? counted(*count) : unknown(Kind::by_count);
     }
-    if (source && place_of(source).role() != grammar::Role::enabled)
+    if (source.exists() && place_of(source).role() != grammar::Role::enabled)
       return admits(value.size()) ? keyed(value) : unknown(Kind::by_for_each);
-    const EvaluatedValue is_on =
-        source ? convert(value, EvaluatedType::boolean()).value : EvaluatedValue::boolean(true);
+    const EvaluatedValue is_on = source.exists() ? convert(value, EvaluatedType::boolean()).value
+                                                 : EvaluatedValue::boolean(true);
     if (!is_on.has_content() || !admits(1)) return unknown(Kind::single);
     return is_on.as_bool() ? InstanceList{.all = {Instance()}} : InstanceList();
   }

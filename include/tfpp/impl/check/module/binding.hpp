@@ -45,7 +45,7 @@ class RootValues {
     if (!is_loaded(file) || name_of(file).stem.ends_with(".auto") != is_late) return;
     for (const ArgumentView& value : DocumentAccess::header(file).view().arguments()) {
       ValueReader& effective = values_[value.name];
-      if (effective) replaced_.emplace_back(value.name, effective);
+      if (effective.exists()) replaced_.emplace_back(value.name, effective);
       effective = value.value;
     }
   }
@@ -96,7 +96,7 @@ enum class Binding : std::uint8_t { given, by_default, missing, refused_null };
 inline Binding binding_of(const BlockView& variable, const EvaluatedValue* given) {
   if (given != nullptr && (!given->is_null() || variable.get("nullable").try_as<bool>() != false))
     return Binding::given;
-  if (variable.get("default")) return Binding::by_default;
+  if (variable.get("default").exists()) return Binding::by_default;
   return given == nullptr ? Binding::missing : Binding::refused_null;
 }
 

@@ -27,8 +27,8 @@ struct ExpressionShape {
 
  private:
   void add(const ValueReader& value, bool is_key) {
-    for (const ValueReader element : value) add(element, false);
-    for (const ObjectMember& member : value.members()) {
+    for (const ValueReader element : if_literal(value)) add(element, false);
+    for (const ObjectMember& member : if_literal(value).members()) {
       add(member.key, true);
       add(member.value, false);
     }

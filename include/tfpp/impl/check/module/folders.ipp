@@ -34,7 +34,7 @@ TFPP_INLINE CheckedModule checked_module(const LoadedDirectory& directory,
       files.begin(), files.end(),
       [](const CheckedFile& file) { return file.document->kind() == FileKind::configuration; });
   const bool is_whole = has_configuration && has_all_blocks;
-  return {*directory, std::move(files), target, directory.path(), is_whole};
+  return {directory.partial(), std::move(files), target, directory.path(), is_whole};
 }
 
 TFPP_INLINE ModuleFolder::ModuleFolder(LoadedDirectory directory, std::optional<Target> target,
@@ -49,7 +49,7 @@ TFPP_INLINE ModuleFolder::ModuleFolder(LoadedDirectory directory, std::optional<
   module_.emplace(std::move(module));
   providers_.emplace(*module_);
   for (const BlockView& variable : module_->merged().blocks(grammar::variable_block.name))
-    if (!variable.get("default")) required_.push_back(variable);
+    if (!variable.get("default").exists()) required_.push_back(variable);
 }
 
 TFPP_INLINE void ComputedSource::add(const std::optional<std::string>& text,
@@ -132,7 +132,7 @@ TFPP_INLINE CalledFolder ModuleFolders::follow(const CheckedModule& parent, cons
   }
   const ValueReader version = parent.merged_block(call).get("version");
   std::string constraint(text_in(version));
-  if (version && is_computed_source(parent, version)) {
+  if (version.exists() && is_computed_source(parent, version)) {
     const Overrides overrides(parent);
     constraint = StaticScope(parent, overrides, parent.folder() == root_folder_)
                      .text_of_value(version)

@@ -37,7 +37,8 @@ inline std::string advice_to_install(bool is_for_opentofu, const std::optional<S
       root->path == "." ? "its directory" : "its root " + text::printable(root->path);
   if (root->directory.empty()) {
     return joined(
-        {"Say where the project is saved, with Project::saved_in or the option directory, and run ",
+        {"Say where the project is saved, with Project::laid_over or the option directory, and "
+         "run ",
          init, " in ", place, "."});
   }
   return text::printable(joined({"Save the project, and run init in ", place, ", or only: ",

@@ -36,9 +36,10 @@ TFPP_INLINE std::string ModuleManifest::read(const std::string& path) {
   if (type != system::FileType::regular) return "it is not a regular file";
   Diagnostics problems;
   const JsonValue manifest = load_json_object(path, problems);
-  if (!manifest) return "it cannot be read as a JSON object";
+  if (!manifest.exists()) return "it cannot be read as a JSON object";
   const ValueReader modules = manifest["Modules"];
-  if (!modules || !(modules.is_list() || modules.is_null())) return "it has no list \"Modules\"";
+  if (!modules.exists() || !(modules.is_list() || modules.is_null()))
+    return "it has no list \"Modules\"";
   for (const ValueReader module : modules) {
     std::string key = string_in(module, "Key");
     Entry entry{string_in(module, "Source"), string_in(module, "Version"),

@@ -20,7 +20,7 @@ TFPP_INLINE bool runs_on_destroy(const BlockView& provisioner) {
 }
 
 TFPP_INLINE TypeConstraint constraint_of(const ValueReader& type) {
-  if (!type) return {};
+  if (!type.exists()) return {};
   try {
     return TypeConstraint(tfpp::type(type.as_string()));
   } catch (const Error&) {
@@ -43,7 +43,7 @@ TFPP_INLINE CheckedModule::CheckedModule(const Document& merged, std::vector<Che
     if (file.document->kind() == FileKind::query) schemas_->add_blocks(*file.document);
   }
   for_each_requirement(merged, [&](std::string_view name, const ValueReader& value) {
-    const std::string_view source = text_in(value["source"]);
+    const std::string_view source = text_in(if_literal(value)["source"]);
     const ProviderSource parsed =
         source.empty() ? ProviderSource::implied(name) : ProviderSource::parse(source);
     // A computed source is identified by its template.
@@ -72,7 +72,7 @@ TFPP_INLINE BlockView CheckedModule::find_provider(const std::string& key) const
 
 TFPP_INLINE std::string_view CheckedModule::passed_provider(const BlockView& call,
                                                             const std::string& key) const {
-  for (const ObjectMember& passed : call.get("providers").members())
+  for (const ObjectMember& passed : if_literal(call.get("providers")).members())
     if (provider_key(provider_name(passed.name)) == key) return text_in(passed.value);
   return {};
 }

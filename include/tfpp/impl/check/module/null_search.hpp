@@ -113,12 +113,13 @@ class NullSearch {
   void add_nullable(std::string_view name, const ValueReader& value, const Site& site,
                     std::vector<std::string_view>& names) {
     if (value.is_expr() && search(value, site.block, *site.module)) names.push_back(name);
-    for (const ValueReader element : value) add_nullable({}, element, site, names);
-    for (const ObjectMember& one : value.members()) add_nullable(one.name, one.value, site, names);
+    for (const ValueReader element : if_literal(value)) add_nullable({}, element, site, names);
+    for (const ObjectMember& one : if_literal(value).members())
+      add_nullable(one.name, one.value, site, names);
   }
 
   bool in_value(const ValueReader& value, Site site, const Sought& sought) {
-    if (!value || (only_plain_ && sought)) return false;
+    if (!value.exists() || (only_plain_ && sought)) return false;
     const auto [entry, is_new] =
         seen_.try_emplace({site.module, node_of(value).id(), sought, sought ? site.steps : 0});
     if (!is_new) return entry->second;
@@ -139,9 +140,9 @@ class NullSearch {
     };
     if (!sought) return false;
     site.steps = many_steps;
-    for (const ValueReader element : value)
+    for (const ValueReader element : if_literal(value))
       if (in_part({}, element)) return true;
-    for (const ObjectMember& member : value.members())
+    for (const ObjectMember& member : if_literal(value).members())
       if (in_part(member.name, member.value)) return true;
     return false;
   }
@@ -270,7 +271,7 @@ class NullSearch {
     }
     const BlockView variable = finder.view(finder.find(grammar::variable_block.name, {name}));
     if (!sought && variable.get("nullable").try_as<bool>() == false) return false;
-    if (const ValueReader type = variable.get("type"); sought && type) {
+    if (const ValueReader type = variable.get("type"); sought && type.exists()) {
       const ParsedSyntax parsed = parse_expression(type.try_as<std::string>().value_or(""));
       if (parsed.ok() && is_optional_in(parsed.tree().root(), *sought)) return true;
     }
@@ -278,7 +279,7 @@ class NullSearch {
       return true;
     bool uses_default = site.module->callers.empty();
     for (const auto& [call, caller] : site.module->callers) {
-      uses_default = uses_default || !call.get(name);
+      uses_default = uses_default || !call.get(name).exists();
       if (in_value(call.get(name), {call, caller, site.depth, site.steps}, sought)) return true;
     }
     return uses_default && in_value(variable.get("default"), site, sought);
@@ -287,7 +288,7 @@ class NullSearch {
   /// A state has no null output, but any part of one may be null.
   /// @param steps Those that follow the address of `reader`.
   static bool is_within_output(const BlockView& reader, std::size_t steps) {
-    const bool has_key = reader.get("count") || reader.get("for_each");
+    const bool has_key = reader.get("count").exists() || reader.get("for_each").exists();
     return steps > (has_key ? 3U : 2U);
   }
 
@@ -315,7 +316,7 @@ class NullSearch {
   }
 
   static bool may_keep_imported_values(const Site& site) {
-    if (!site.block.block(grammar::resource_lifecycle_block.name).get("ignore_changes"))
+    if (!site.block.block(grammar::resource_lifecycle_block.name).get("ignore_changes").exists())
       return false;
     const TestedModule* root = site.module;
     for (std::size_t i = 0; i < deepest && !root->callers.empty(); ++i)
@@ -338,12 +339,12 @@ class NullSearch {
       return true;
     if (!is_input && (item.is_computed() || item.is_required())) return false;
     const ValueReader value = site.block.get(is_input ? data_resource_input : steps[at].text());
-    depends_on_origin_ = depends_on_origin_ || (!item && !value && !is_input);
+    depends_on_origin_ = depends_on_origin_ || (!item && !value.exists() && !is_input);
     // Without a schema, another block of the type shows that it is an argument.
     const bool is_argument =
         item ? !item.is_block()
-             : origin_.label(0) == site.block.label(0) && origin_.get(steps[at].text());
-    if (!value) return is_input || is_argument;
+             : origin_.label(0) == site.block.label(0) && origin_.get(steps[at].text()).exists();
+    if (!value.exists()) return is_input || is_argument;
     return in_value(value, site, at + 1 < steps.size() ? through(steps.back(), outer) : outer);
   }
 

@@ -27,7 +27,7 @@ class ModuleProviders {
       own.insert(identity_of(name));
     }
     for (const BlockView& call : module.merged().blocks(grammar::module_block.name)) {
-      for (const ObjectMember& member : call.get("providers").members()) {
+      for (const ObjectMember& member : if_literal(call.get("providers")).members()) {
         const ProviderName given = provider_name(text_in(member.value));
         const std::string name = joined_name(given.name, given.alias);
         if (!name.empty() && !own.contains(identity_of(name))) passed_on_.insert(name);
@@ -68,7 +68,7 @@ class ModuleProviders {
 
  private:
   void add_aliases(const ArgumentView& entry) {
-    for (const ValueReader alias : entry.value["configuration_aliases"]) {
+    for (const ValueReader alias : if_literal(if_literal(entry.value)["configuration_aliases"])) {
       if (!holds_text(alias)) continue;
       const ProviderName provider = provider_name(text_in(alias));
       expected_.insert(joined_name(provider.name, provider.alias));

@@ -36,7 +36,7 @@ TFPP_INLINE ModuleScope::ModuleScope(const CheckedModule& module, const Override
 }
 
 TFPP_INLINE EvaluatedArgument ModuleScope::evaluate(const ValueReader& value) {
-  if (!value) return {};
+  if (!value.exists()) return {};
   const std::size_t allowance = 4096 + 16 * node_of(value).byte_size();
   top_up(allowance);
   EvaluatedArgument result;
@@ -253,7 +253,7 @@ TFPP_INLINE EvaluatedValue ModuleScope::instances(const CheckedModule& child,
     std::vector<EvaluatedType::Attribute> attributes;
     bool has_types = false;
     for (const BlockView& block : child.merged().outputs()) {
-      has_types = has_types || block.get("type");
+      has_types = has_types || block.get("type").exists();
       attributes.push_back({std::string(block.label(0)), {}, false});
     }
     // Declared types change the type of the whole in ways that depend on the version.

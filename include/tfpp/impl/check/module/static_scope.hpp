@@ -69,17 +69,17 @@ class StaticScope : public ModuleScope {
   std::optional<EvaluatedValue> given_value(std::string_view name) {
     if (is_root_) {
       const ValueReader value = values_.get(name);
-      return value ? std::optional(constant(value)) : std::nullopt;
+      return value.exists() ? std::optional(constant(value)) : std::nullopt;
     }
     const ValueReader argument = arguments_.get(name);
-    if (!argument) return std::nullopt;
+    if (!argument.exists()) return std::nullopt;
     const EvaluatedArgument result = caller_->evaluate(argument);
     return result.ok() ? result.value : EvaluatedValue();
   }
 
   EvaluatedValue constant(const ValueReader& value) {
     EvaluationHooks nothing;
-    return value ? evaluate_value(value, nothing, budget()).value : EvaluatedValue();
+    return value.exists() ? evaluate_value(value, nothing, budget()).value : EvaluatedValue();
   }
 
   const CheckedModule& module_;

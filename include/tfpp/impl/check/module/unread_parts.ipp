@@ -62,7 +62,7 @@ TFPP_INLINE bool UnreadParts::is_replaced_value(const SourceRange& range) {
     const std::string name =
         source.text.substr(line, text::identifier_end(source.text, line) - line);
     const ValueReader value = DocumentAccess::header(*file.document).view().get(name);
-    return value && values_.replace(*file.document, {name, value});
+    return value.exists() && values_.replace(*file.document, {name, value});
   }
   return false;
 }

@@ -25,8 +25,9 @@ TFPP_INLINE UsedProviders::UsedProviders(const CheckedModule& module) : module_(
 
 TFPP_INLINE void UsedProviders::add(const BlockView& block, std::string_view type) {
   const ValueReader provider = block.get("provider");
-  used_.insert(module_.provider_key(provider ? provider_name(text_in(provider))
-                                             : ProviderName{implied_local_name(type), {}}));
+  used_.insert(module_.provider_key(provider.exists()
+                                        ? provider_name(text_in(provider))
+                                        : ProviderName{implied_local_name(type), {}}));
 }
 
 TFPP_INLINE bool ProviderUsage::is_used(const BlockView& provider) {
@@ -58,7 +59,7 @@ TFPP_INLINE void ProviderUsage::add_call(const BlockView& call) {
   const auto [at, is_new] = children_.try_emplace(child, *child);
   const UsedProviders& used = at->second;
   if (is_new) inherited_.insert(used.all().begin(), used.all().end());
-  for (const ObjectMember& member : call.get("providers").members()) {
+  for (const ObjectMember& member : if_literal(call.get("providers")).members()) {
     if (used.has(child->provider_key(provider_name(member.name))))
       passed_.insert(module_.provider_key(provider_name(text_in(member.value))));
   }

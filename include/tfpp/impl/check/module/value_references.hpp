@@ -27,8 +27,8 @@ void with_syntax_of(const ValueReader& value, bool is_key, const Found& found) {
 /// value, including references in object keys. Linear.
 template <class Found>
 void for_each_reference_in(const ValueReader& value, const Found& found, bool is_key = false) {
-  for (const ValueReader element : value) for_each_reference_in(element, found);
-  for (const ObjectMember& member : value.members()) {
+  for (const ValueReader element : if_literal(value)) for_each_reference_in(element, found);
+  for (const ObjectMember& member : if_literal(value).members()) {
     for_each_reference_in(member.key, found, true);
     for_each_reference_in(member.value, found);
   }

@@ -121,16 +121,16 @@ void for_each_value_in(const BlockView& block, const F& f) {
 
 /// Returns whether a value is written as a string, which may be a template.
 inline bool is_written_string(const ValueReader& value) noexcept {
-  return value && node_of(value).is_text();
+  return value.exists() && node_of(value).is_text();
 }
 inline bool is_written_expression(const ValueReader& value) noexcept {
-  return value && node_of(value).is_expression();
+  return value.exists() && node_of(value).is_expression();
 }
 inline bool is_written_number(const ValueReader& value) noexcept {
-  return value && node_of(value).tag() == Tag::number;
+  return value.exists() && node_of(value).tag() == Tag::number;
 }
 inline bool is_written_bool(const ValueReader& value) noexcept {
-  return value && node_of(value).tag() == Tag::boolean;
+  return value.exists() && node_of(value).tag() == Tag::boolean;
 }
 /// Returns whether a value is written as a string or an expression, whose text `text_in` returns.
 inline bool holds_text(const ValueReader& value) noexcept {
@@ -138,10 +138,10 @@ inline bool holds_text(const ValueReader& value) noexcept {
 }
 /// Returns whether the template markers in a value are active.
 inline bool is_raw_value(const ValueReader& value) noexcept {
-  return value && node_of(value).is_verbatim();
+  return value.exists() && node_of(value).is_verbatim();
 }
 inline bool may_refer_to_anything(const ValueReader& value) noexcept {
-  return value && may_refer_to_anything(node_of(value));
+  return value.exists() && may_refer_to_anything(node_of(value));
 }
 /// Returns how Terraform interprets a value. Only one that `holds_text` can be more than data.
 inline TextRole text_role_of(const ValueReader& value, bool is_key = false) noexcept {

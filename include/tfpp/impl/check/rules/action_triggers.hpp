@@ -53,7 +53,7 @@ class ActionTriggerCheck : public RuleCheck {
     bool has_before_create = false;
     bool has_destroy = false;
     const ValueReader events = trigger.get("events");
-    for (const ValueReader event : events) {
+    for (const ValueReader event : if_literal(events)) {
       const std::string name = event.try_as<std::string>().value_or("");
       if (is_one_of(seen, name)) {
         problems_.add({rules::action_trigger, joined({"Duplicate \"", name, "\" event"}),
@@ -72,7 +72,7 @@ class ActionTriggerCheck : public RuleCheck {
                     part_of(trigger));
     }
     const ValueReader condition = trigger.get("condition");
-    if (!condition || !module_.has(grammar::caller_since)) return;
+    if (!condition.exists() || !module_.has(grammar::caller_since)) return;
     if (has_destroy) {
       problems_.add({rules::action_trigger, "Condition on destroy action",
                      "An action triggered by a destroy event cannot have a condition. Remove the "

@@ -138,7 +138,7 @@ class AddressCheck : public RuleCheck {
     if (resource) {
       check_import_provider(block, resource);
       check_import_instance(block, *address, steps, resource);
-    } else if (module_.is_whole() && (address->key != 0 || block.get("for_each"))) {
+    } else if (module_.is_whole() && (address->key != 0 || block.get("for_each").exists())) {
       report_import(block,
                     {rules::import_target,
                      joined({"The resource ", address->type, ".", address->name,
@@ -152,7 +152,7 @@ class AddressCheck : public RuleCheck {
     const std::optional<InstanceAddress> address = InstanceAddress::from(to.parsed->tree().root());
     if (!address) return;
     const auto [first, is_new] = imported_.emplace(address->text(), block);
-    if (is_new || (!block.get("for_each") && !first->second.get("for_each") &&
+    if (is_new || (!block.get("for_each").exists() && !first->second.get("for_each").exists() &&
                    text_in(first->second.get("to")) == text_in(to.value)))
       return;
     problems_.add(
@@ -181,7 +181,7 @@ class AddressCheck : public RuleCheck {
     if (!steps.is_whole()) return report_import_address(block);
     if (!read_import_target(block, to, steps)) return;
     const bool is_terraform = module_.target() && !module_.is_for_opentofu();
-    if (!is_terraform || block.get("for_each")) return;
+    if (!is_terraform || block.get("for_each").exists()) return;
     report_import(block,
                   {rules::invalid_expression,
                    "Without for_each, the instance key must be a literal number or string."});
@@ -202,7 +202,7 @@ class AddressCheck : public RuleCheck {
   }
 
   void check_import_into_module(const BlockView& block, const TargetAddress& address) {
-    if (block.get("provider")) {
+    if (block.get("provider").exists()) {
       report_import_provider(
           block,
           "An import into a child module cannot set \"provider\". Remove the argument, and pass "
@@ -216,9 +216,9 @@ class AddressCheck : public RuleCheck {
 
   void check_import_provider(const BlockView& block, const BlockView& resource) {
     const ValueReader provider = block.get("provider");
-    if (!provider) return;
+    if (!provider.exists()) return;
     const ValueReader own = resource.get("provider");
-    if (own && same_provider(own, provider)) return;
+    if (own.exists() && same_provider(own, provider)) return;
     report_import_provider(
         block, joined({"\"provider\" must match the provider argument of ", resource.address(),
                        ". Remove it here, and set it in the resource block."}));
@@ -233,7 +233,7 @@ class AddressCheck : public RuleCheck {
   /// empty, and OpenTofu, which checks this only when it plans.
   void check_import_instance(const BlockView& block, const TargetAddress& address,
                              const ReferenceSteps& steps, const BlockView& resource) {
-    if (module_.is_for_opentofu() || block.get("for_each")) return;
+    if (module_.is_for_opentofu() || block.get("for_each").exists()) return;
     const bool has_count = resource.get("count").exists();
     const bool has_for_each = resource.get("for_each").exists();
     std::string detail;

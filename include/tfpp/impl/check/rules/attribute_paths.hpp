@@ -33,7 +33,7 @@ class AttributePathCheck : public RuleCheck {
     const SchemaItem schema = module_.schemas().of(block);
     if (!schema || overrides_.replace(block, argument)) return;
     for (const ValueReader element :
-         block.block(grammar::resource_lifecycle_block.name).get(argument)) {
+         if_literal(block.block(grammar::resource_lifecycle_block.name).get(argument))) {
       const ParsedSyntax parsed = parse_expression(text_in(element));
       if (!parsed.ok() || parsed.tree().root().kind() != SyntaxKind::reference) continue;
       const SchemaItem last =
@@ -95,7 +95,7 @@ class AttributePathCheck : public RuleCheck {
     if (is_self) {
       if (!scope_of(module_, expression).has_self) return;
     } else {
-      const bool is_repeated = block.get("count") || block.get("for_each");
+      const bool is_repeated = block.get("count").exists() || block.get("for_each").exists();
       if (is_repeated != path.steps.is_key(next)) return;
       if (is_repeated) ++next;
     }

@@ -96,7 +96,7 @@ class AttributeCheck {
       case ValueKind::number:
         return type.kind() == Kind::number;
       case ValueKind::list:
-        for (const ValueReader element : source)
+        for (const ValueReader element : if_literal(source))
           if (!plainly_fits(element, type.element())) return false;
         return type.kind() == Kind::list || type.kind() == Kind::set;
       case ValueKind::object:
@@ -109,7 +109,7 @@ class AttributeCheck {
 
   bool members_plainly_fit(const ValueReader& source, SchemaType type) {
     std::ptrdiff_t required = 0;
-    for (const ObjectMember& member : source.members()) {
+    for (const ObjectMember& member : if_literal(source).members()) {
       const SchemaItem attribute = type[member.name];
       // Keys that are computed or not in normal form may turn out to be duplicates.
       if (may_refer_to_anything(member.key) || !text::is_surely_normal(member.name)) return false;
@@ -170,9 +170,9 @@ class AttributeCheck {
     if (!value.has_content() || (!is_object && type.element().kind() < SchemaType::Kind::list))
       return;
     std::size_t index = 0;
-    for (const ValueReader element : source)
+    for (const ValueReader element : if_literal(source))
       check_parts(element, type.element(), value.elements()[index++]);
-    for (const ObjectMember& member : source.members()) {
+    for (const ObjectMember& member : if_literal(source).members()) {
       index = value.find(member.name);
       if (index == value.size()) continue;
       if (!is_object) {

@@ -33,7 +33,7 @@ void for_each_setting(const BlockView& backend, const Found& found) {
     const DocumentPart part = name_part_of(backend, name);
     found(type, name, part);
     // JSON may spell a nested block as a list.
-    for (const ObjectMember& inner : (value.is_list() ? value[0] : value).members())
+    for (const ObjectMember& inner : if_literal((value.is_list() ? value[0] : value)).members())
       if (!inner.key.is_expr() && inner.name != comment_property)
         found(joined({type, ".", name}), inner.name, part);
   });

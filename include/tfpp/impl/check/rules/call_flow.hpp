@@ -118,7 +118,7 @@ class CallFlowCheck final : private CertainValues {
   bool fails(const Site& site, const BlockView& block) {
     const ValueReader condition = block.get("condition");
     // `ConditionCheck` already reports a condition without references.
-    if (!condition || !refers_to_anything(condition)) return false;
+    if (!condition.exists() || !refers_to_anything(condition)) return false;
     const bool is_validation = block.row() == grammar::validation_block;
     Scope inputs(*this, site);
     CheckProblems notes;
@@ -144,7 +144,7 @@ class CallFlowCheck final : private CertainValues {
 
   static NodeRef message_in_file(const Site& site, const BlockView& block) {
     const ValueReader message = block.get("error_message");
-    return message ? site.in_file(part_of(message)).node : NodeRef();
+    return message.exists() ? site.in_file(part_of(message)).node : NodeRef();
   }
 
   /// Reports the first precondition in `body` that is false, and returns whether there is one.
@@ -171,7 +171,7 @@ class CallFlowCheck final : private CertainValues {
   static void collect(const ValueReader& value, std::vector<ValueReader>& out) {
     if (!may_refer_to_anything(value)) return;
     if (holds_text(value)) return out.push_back(value);
-    for (const ValueReader element : value) collect(element, out);
+    for (const ValueReader element : if_literal(value)) collect(element, out);
     for_each_object_member(value, [&](const ObjectMember& member) {
       // If the object is a nested block, these members may never be evaluated.
       if (member.name != comment_property && member.name != grammar::dynamic_block.name)
@@ -219,7 +219,7 @@ class CallFlowCheck final : private CertainValues {
     if (problem.severity == Severity::note) return problems_.add(std::move(problem));
     // `EvaluationCheck` reports a default that does not fit.
     if (problem.violates(rules::invalid_variable_value) &&
-        !site.module->call->arguments.get(site.block.label(0)))
+        !site.module->call->arguments.get(site.block.label(0)).exists())
       return;
     const bool is_about_value = problem.rule->stage == RuleStage::evaluation;
     if (problems_.is_disabled(*problem.rule) || !reported_.insert(problem.part.node).second) return;

@@ -117,7 +117,7 @@ class CertainValues : public InstanceTree {
   /// Evaluates a value within its share of the budget. Past that, it is unknown.
   EvaluatedArgument evaluate_in(Scope& scope, const ValueReader& value) {
     // Each evaluation parses the text again, including the branches that it does not take.
-    if (!value || !budget_.spend(node_of(value).byte_size() / 16)) return {};
+    if (!value.exists() || !budget_.spend(node_of(value).byte_size() / 16)) return {};
     BudgetShare share(budget_, Access::left(budget_) / 2);
     EvaluatedArgument result = evaluate_value(value, scope, share.budget());
     if (!share.budget().is_exhausted()) return result;

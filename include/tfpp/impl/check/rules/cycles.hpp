@@ -372,7 +372,7 @@ class CycleCheck : public RuleCheck {
   /// Returns whether the block is certain to have at least one instance.
   [[nodiscard]] bool has_instances(const BlockView& block) const {
     const ValueReader count = overrides_.get(block, "count");
-    if (count) {
+    if (count.exists()) {
       const std::optional<int> number = count.try_as<int>();
       return number && *number > 0;
     }

@@ -124,7 +124,8 @@ class EncryptionCheck : public RuleCheck {
 
   /// Checks a block that selects a method: `state`, `plan`, `fallback`, or a remote state block.
   void check_target(const BlockView& block) {
-    if (const ValueReader method = block.get("method")) check_method(block, method);
+    if (const ValueReader method = block.get("method"); method.exists())
+      check_method(block, method);
     for (const BlockView& nested : block.blocks()) check_target(nested);
   }
 

@@ -96,7 +96,7 @@ class EvaluationCheck : public RuleCheck {
   /// Checks a default against its own block, as Terraform does before it applies overrides.
   void check_default_of(const BlockView& variable) {
     const ValueReader value = variable.get("default");
-    if (!value) return;
+    if (!value.exists()) return;
     const EvaluatedArgument result = scope_.evaluate(value);
     if (!result.ok()) return;
     const auto problem = default_problem(variable, result.value);
@@ -111,7 +111,7 @@ class EvaluationCheck : public RuleCheck {
   void check_merged_default(const BlockView& override_block) {
     const BlockView variable = module_.merged_block(override_block);
     const ValueReader value = variable.get("default");
-    if (!value) return;
+    if (!value.exists()) return;
     const EvaluatedArgument result = scope_.evaluate(value);
     if (!result.ok()) return;
     // Terraform replaces an invalid default with an unknown value, unless the default is null.
@@ -192,7 +192,7 @@ class EvaluationCheck : public RuleCheck {
                          const EvaluatedValue& value) {
     const BlockView merged = module_.merged_block(output);
     const ValueReader declared = merged.get("type");
-    if (!declared) return;
+    if (!declared.exists()) return;
     const ValueReader own = output.get("type");
     if (const ParsedSyntax parsed = parse_expression(text_in(own));
         parsed.ok() && is_legacy_type(parsed.tree().root())) {
@@ -221,7 +221,7 @@ class EvaluationCheck : public RuleCheck {
   /// validates a resource, and evaluates a variable's message only if the condition fails.
   [[nodiscard]] bool is_message_evaluated(const BlockView& top, const BlockView& body) const {
     const ValueReader condition = body.get("condition");
-    if (!condition || !refers_to_anything(condition)) return false;
+    if (!condition.exists() || !refers_to_anything(condition)) return false;
     if (top.row() == grammar::check_block || top.row() == grammar::output_block) return true;
     return is_planning_ && body.row() != grammar::validation_block;
   }
@@ -257,7 +257,7 @@ class EvaluationCheck : public RuleCheck {
       if (!harmless_.cover(value, is_harmless)) report(scope_.evaluate(value).problems);
       return;
     }
-    for (const ValueReader element : value) check_open(element);
+    for (const ValueReader element : if_literal(value)) check_open(element);
     for_each_object_member(value, [&](const ObjectMember& member) {
       // In a block, this key would be a comment.
       if (member.name != comment_property) check_open(member.value);
@@ -272,7 +272,7 @@ class EvaluationCheck : public RuleCheck {
   void check_preconditions(const BlockView& output) {
     for (const BlockView& precondition : output.blocks(grammar::precondition_block.name)) {
       const ValueReader condition = precondition.get("condition");
-      if (!condition || !refers_to_anything(condition)) continue;
+      if (!condition.exists() || !refers_to_anything(condition)) continue;
       const EvaluatedValue value =
           evaluate_condition(condition, scope_, scope_, part_of(condition), problems_, [&] {
             return scope_.evaluate(condition);

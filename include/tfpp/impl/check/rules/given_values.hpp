@@ -55,7 +55,8 @@ inline Finding with_message_of(Finding finding, const BlockView& condition,
                                const EvaluatedValue& message) {
   const std::string start = finding.detail;
   finding.detail += with_error_message(message);
-  if (const ValueReader text = condition.get("error_message"); text && refers_to_anything(text))
+  if (const ValueReader text = condition.get("error_message");
+      text.exists() && refers_to_anything(text))
     SecretWording{finding.detail, start + '.'}.attach_to(finding);
   return finding;
 }
@@ -152,7 +153,7 @@ class GivenValues {
   void check_default_of(const Variable& variable, std::string_view name, const DocumentPart& part,
                         CheckProblems& problems) {
     const ValueReader value = overrides_.get(variable.block, "default");
-    if (!value) return;
+    if (!value.exists()) return;
     const EvaluatedArgument result = scope_.evaluate(value);
     const Converted converted =
         module_.constraint(overrides_.get(variable.block, "type")).convert(result.value);
@@ -168,7 +169,7 @@ class GivenValues {
       if (validation.row() != grammar::validation_block || problems.is_full()) continue;
       const ValueReader condition = validation.get("condition");
       // `ConditionCheck` already reports a condition without references.
-      if (!condition || !refers_to_anything(condition)) continue;
+      if (!condition.exists() || !refers_to_anything(condition)) continue;
       // With a mark, the evaluator would leave more results unknown.
       ScopeWithVariable scope(scope_, name, value, variable.is_secret);
       const EvaluatedArgument result =
@@ -205,7 +206,7 @@ class GivenValues {
   EvaluatedValue message_of(const BlockView& validation, const Variable& variable,
                             const EvaluatedValue& value) {
     const ValueReader text = validation.get("error_message");
-    if (!text || deep_marks_of(value) != EvaluatedMarks::none) return {};
+    if (!text.exists() || deep_marks_of(value) != EvaluatedMarks::none) return {};
     if (variable.is_secret && refers_to_anything(text)) return {};
     ScopeWithVariable scope(scope_, variable.block.label(0), value);
     const EvaluatedArgument message = evaluate_value(text, scope, scope_.budget());

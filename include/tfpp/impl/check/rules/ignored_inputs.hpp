@@ -61,7 +61,8 @@ class IgnoredInputCheck : public RuleCheck {
       return;
     if (type.is_sequence()) return check_elements(value, type, source);
     std::map<std::string_view, ObjectMember> written;
-    for (const ObjectMember& member : source.members()) written.emplace(member.name, member);
+    for (const ObjectMember& member : if_literal(source).members())
+      written.emplace(member.name, member);
     for (std::size_t i = 0; i < value.size(); ++i) {
       const std::string& key = value.key(i);
       const auto member = written.find(key);
@@ -80,7 +81,7 @@ class IgnoredInputCheck : public RuleCheck {
                       const ValueReader& source) {
     if (!type.is_collection() && type.elements().size() != value.size()) return;
     std::vector<ValueReader> written;
-    for (const ValueReader element : source) written.push_back(element);
+    for (const ValueReader element : if_literal(source)) written.push_back(element);
     for (std::size_t i = 0; i < value.size(); ++i)
       check_parts(value.elements()[i], type.is_collection() ? type.element() : type.elements()[i],
                   written.size() == value.size() ? written[i] : source);

@@ -71,7 +71,7 @@ class ImportCheck {
     const InstanceList& list = tree.instances(tree.root(), target->resource).list;
     bool is_missing = false;
     own.on_key_ = [&](const EvaluatedValue& key) { is_missing = is_missing || list.lacks(key); };
-    if (block.get("for_each")) {
+    if (block.get("for_each").exists()) {
       own.check(block);
     } else {
       own.check_to(to, *target, scope);
@@ -146,7 +146,7 @@ class ImportCheck {
 
   void check_identity(const BlockView& block, const Target& target) {
     const ValueReader identity = block.get("identity");
-    if (!identity) return;
+    if (!identity.exists()) return;
     std::string_view name = provider_name(text_in(block.get("provider"))).name;
     if (name.empty()) name = implied_local_name(target.type);
     if (target.resource) name = module_.schemas().local_name(target.resource);

@@ -61,7 +61,7 @@ class LintCheck : public RuleCheck {
 
   /// Returns whether the value could be a secret: it is not null, a bool or empty.
   static bool is_secret_value(const ValueReader& value) {
-    return is_written_number(value) || !text_in(value).empty() || !value.empty();
+    return is_written_number(value) || !text_in(value).empty() || !if_literal(value).empty();
   }
 
   /// Returns whether `name` always denotes a secret. Excludes `secret`, which may hold the name of

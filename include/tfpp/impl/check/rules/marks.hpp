@@ -70,7 +70,7 @@ class MarkCheck : public RuleCheck {
     // `EvaluationCheck` has evaluated the value, and in a child module only this mark matters.
     if (!is_root_ && !is_declared_ephemeral && !scope_.has_given_ephemeral()) return;
     const ValueReader value = overrides_.get(block, "value");
-    if (!value) return;
+    if (!value.exists()) return;
     const EvaluatedArgument result = scope_.evaluate(value);
     // Terraform reports only the errors of a value that has any.
     if (result.ok()) {

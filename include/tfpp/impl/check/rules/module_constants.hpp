@@ -92,8 +92,8 @@ class ModuleConstantCheck : public RuleCheck {
 
   bool has_unknown_part(const ValueReader& value) {
     bool found = false;
-    for (const ValueReader element : value) found = found || has_unknown_part(element);
-    for (const ObjectMember& member : value.members())
+    for (const ValueReader element : if_literal(value)) found = found || has_unknown_part(element);
+    for (const ObjectMember& member : if_literal(value).members())
       found = found || has_unknown_part(member.value);
     with_syntax_of(value, false,
                    [&](const SyntaxTree& tree) { found = has_unknown_part(tree.root()); });
@@ -191,7 +191,7 @@ class ModuleConstantCheck : public RuleCheck {
     const BlockView variable = module_.find(grammar::variable_block.name, {name});
     if (!variable) return false;
     const ValueReader constant = variable.get("const");
-    return !constant || constant.try_as<bool>() == false;
+    return !constant.exists() || constant.try_as<bool>() == false;
   }
 
   bool is_unknown_local(std::string_view name) {

@@ -31,7 +31,7 @@ class ModuleSourceCheck : public RuleCheck {
   void on_block(const BlockView& block) override {
     if (block.row() != grammar::module_block && block.row() != grammar::run_module_block) return;
     const ValueReader source = block.get("source");
-    if (!source) return;
+    if (!source.exists()) return;
     // The loader reports this if the target reads sources literally.
     if (may_be_template(block) && (source.is_null() || source.is_list() || source.is_object())) {
       return problems_.add({rules::unsuitable_value_type,
@@ -71,7 +71,7 @@ class ModuleSourceCheck : public RuleCheck {
   /// Returns whether the call sets a version. If the target reads versions literally, null counts.
   [[nodiscard]] bool has_version(const BlockView& block) const {
     const ValueReader version = block.get("version");
-    return version && (!version.is_null() || !may_be_template(block));
+    return version.exists() && (!version.is_null() || !may_be_template(block));
   }
 
   void check_registry(const ValueReader& source, std::string_view text) {

@@ -101,7 +101,7 @@ class MoveCheck : public RuleCheck {
       return joined(
           {name, " is not declared, so Terraform would destroy the object. Correct the address."});
     const bool has_count = declared.get("count").exists();
-    const bool has_keys = has_count || declared.get("for_each");
+    const bool has_keys = has_count || declared.get("for_each").exists();
     if (has_keys ? !key.empty() && has_count != key.starts_with("[\"") : key.empty()) return {};
     if (!has_keys)
       return joined({name,

@@ -31,7 +31,7 @@ class PassedProviderCheck {
   void check(const BlockView& call, FunctionRef<bool()> leads_to_provider) {
     std::unordered_set<std::string> passed;
     std::unordered_set<std::string> given;
-    for (const ObjectMember& member : overrides_.get(call, "providers").members()) {
+    for (const ObjectMember& member : if_literal(overrides_.get(call, "providers")).members()) {
       const ProviderName name = provider_name(member.name);
       passed.insert(ModuleProviders::joined_name(name.name, name.alias));
       given.insert(providers_.identity_of(ModuleProviders::joined_name(name.name, name.alias)));
@@ -119,7 +119,7 @@ class PassedProviderCheck {
     const bool is_own = !providers_.configured().empty();
     for (const std::string_view name : {"count", "for_each", "depends_on"}) {
       const ValueReader value = overrides_.get(call, name);
-      if (!value || (name == "depends_on" && value.empty())) continue;
+      if (!value.exists() || (name == "depends_on" && if_literal(value).empty())) continue;
       if (!is_own && !leads_to_provider()) return;
       return problems_.add(
           {rules::repeated_provider_configuration,

@@ -57,7 +57,7 @@ class PlanCheck : public RuleCheck {
       const grammar::BlockType& row = block.row();
       if (row == grammar::module_block) return true;
       if (row != grammar::resource_block && row != grammar::data_block) continue;
-      const bool is_repeated = block.get("count") || block.get("for_each");
+      const bool is_repeated = block.get("count").exists() || block.get("for_each").exists();
       if (is_repeated || block.block(grammar::resource_lifecycle_block.name)) return true;
     }
     return false;

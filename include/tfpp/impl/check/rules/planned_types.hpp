@@ -58,7 +58,8 @@ class PlannedTypeCheck : public RuleCheck {
         check_conversion(block.get("count"), EvaluatedType::number(), rules::value_type);
       const ValueReader source = InstanceList::source_in(module_.merged_block(block));
       const auto admits = [](std::size_t count) { return count <= InstanceList::most_checked; };
-      if (source && !InstanceList::of(source, scope_.evaluate(source).value, admits).has_any())
+      if (source.exists() &&
+          !InstanceList::of(source, scope_.evaluate(source).value, admits).has_any())
         return;
       check_arguments(block);
       for (const BlockView& lifecycle : block.blocks(grammar::resource_lifecycle_block.name))
@@ -87,9 +88,9 @@ class PlannedTypeCheck : public RuleCheck {
   // Interpolations that are never strings.
 
   void check_templates(const ValueReader& value) {
-    if (value && node_of(value).depth() > EvaluatedValue::max_depth) return;
+    if (value.exists() && node_of(value).depth() > EvaluatedValue::max_depth) return;
     if (problems_.is_full()) return;
-    for (const ValueReader element : value) check_templates(element);
+    for (const ValueReader element : if_literal(value)) check_templates(element);
     for_each_object_member(value, [&](const ObjectMember& member) {
       // If the object is a nested block, these members may never be evaluated.
       if (member.name != comment_property && member.name != grammar::dynamic_block.name)
@@ -147,13 +148,13 @@ class PlannedTypeCheck : public RuleCheck {
   void check_preconditions(const BlockView& block) {
     for (const BlockView& precondition : block.blocks(grammar::precondition_block.name)) {
       const ValueReader condition = precondition.get("condition");
-      if (condition && refers_to_anything(condition)) check_condition_type(condition);
+      if (condition.exists() && refers_to_anything(condition)) check_condition_type(condition);
     }
   }
 
   /// No other rule looks at the result of an assertion, so known values are checked too.
   void check_assertion(const ValueReader& condition) {
-    if (!condition || !refers_to_anything(condition)) return;
+    if (!condition.exists() || !refers_to_anything(condition)) return;
     check_condition_type(condition);
     if (const auto problem = check_condition(scope_.evaluate(condition).value)) {
       problems_.add({rules::plan_type_mismatch, problem->summary, problem->detail},

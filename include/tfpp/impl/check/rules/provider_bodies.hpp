@@ -287,11 +287,12 @@ class ProviderBodyCheck {
       return false;
     };
     if (schema.nesting() != NestingMode::map) {
-      return !labels || reject(rules::unsupported_argument.summary, name_part_of(dynamic, "labels"),
-                               "no label. Remove labels.");
+      return !labels.exists() ||
+             reject(rules::unsupported_argument.summary, name_part_of(dynamic, "labels"),
+                    "no label. Remove labels.");
     }
     constexpr std::string_view remedy = "one label. Set labels to an array with one element.";
-    if (!labels)
+    if (!labels.exists())
       return reject(rules::missing_argument.summary, part_of(dynamic, DocumentPart::closing),
                     remedy);
     if (!labels.is_list())
@@ -346,7 +347,7 @@ class ProviderBodyCheck {
   }
 
   void check_label(Body& body, const BlockView& dynamic, SchemaItem schema) {
-    const ValueReader source = dynamic.get("labels")[0];
+    const ValueReader source = if_literal(dynamic.get("labels"))[0];
     const EvaluatedArgument result = scope_.evaluate(source);
     for (const ValueProblem& problem : result.problems)
       report_.value_error(to_check_problem(problem));

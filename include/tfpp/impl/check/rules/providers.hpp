@@ -44,7 +44,8 @@ class ProviderCheck : public RuleCheck {
   void on_file(const Document& file) override {
     if (file.kind() != FileKind::configuration) return;
     for_each_requirement(file, [&](std::string_view name, const ValueReader& value) {
-      if (const ValueReader source = value["source"]) check_source(name, source);
+      if (const ValueReader source = if_literal(value)["source"]; source.exists())
+        check_source(name, source);
       check_repeated(name, value);
     });
     for_each_version_constraint(
@@ -57,21 +58,21 @@ class ProviderCheck : public RuleCheck {
     const bool is_other = row == grammar::ephemeral_block || row == grammar::import_block;
     if (is_resource || is_other) {
       const ValueReader provider = module_.merged_block(block).get("provider");
-      if (provider) check_configuration(block, provider);
-      if (is_resource && !provider) check_implied(block);
+      if (provider.exists()) check_configuration(block, provider);
+      if (is_resource && !provider.exists()) check_implied(block);
     }
     if (row == grammar::module_block) {
       const ValueReader passed = block.get("providers");
-      const bool counts = passed && is_root_ && module_.is_whole() &&
+      const bool counts = passed.exists() && is_root_ && module_.is_whole() &&
                           module_.merged_block(block).get("providers").json() == passed.json();
-      for (const ObjectMember& member : passed.members())
+      for (const ObjectMember& member : if_literal(passed).members())
         if (check_instance_key(member.value, row.name) && counts) check_passed(member.value);
     }
     if (row != grammar::check_block) return;
     for (const BlockView& data : block.blocks(grammar::scoped_data_block.name)) {
       if (data.row() != grammar::scoped_data_block) continue;
       check_configuration(data, data.get("provider"));
-      if (!data.get("provider")) check_implied(data);
+      if (!data.get("provider").exists()) check_implied(data);
     }
   }
 
@@ -79,7 +80,7 @@ class ProviderCheck : public RuleCheck {
   // Declared configurations.
 
   void take_aliases(const ValueReader& requirement) {
-    for (const ValueReader alias : requirement["configuration_aliases"])
+    for (const ValueReader alias : if_literal(if_literal(requirement)["configuration_aliases"]))
       configured_.insert(module_.provider_key(provider_name(text_in(alias))));
   }
 
@@ -130,7 +131,7 @@ class ProviderCheck : public RuleCheck {
   /// @param provider the block's `provider` argument, with overrides applied
   void check_configuration(const BlockView& block, const ValueReader& provider) {
     const ValueReader own = block.get("provider");
-    if (!own || !module_.is_whole() || text_in(own) != text_in(provider)) return;
+    if (!own.exists() || !module_.is_whole() || text_in(own) != text_in(provider)) return;
     const bool is_import = block.row() == grammar::import_block;
     if (!is_import && !check_instance_key(own, grammar::resource_block.name)) return;
     check_alias(own);
@@ -174,7 +175,7 @@ class ProviderCheck : public RuleCheck {
       for (const BlockView& call : caller.merged().blocks(grammar::module_block.name)) {
         if (folders_.child_of(caller, call) != &module_) continue;
         std::unordered_set<std::string> common;
-        for (const ObjectMember& member : call.get("providers").members()) {
+        for (const ObjectMember& member : if_literal(call.get("providers")).members()) {
           std::string key = module_.provider_key(provider_name(member.name));
           if (!passed_ || passed_->contains(key)) common.insert(std::move(key));
         }

@@ -161,7 +161,8 @@ class ReferenceTextCheck : public RuleCheck {
     const auto named = by_name_.find(address.type);
     return named != by_name_.end() &&
            (grammar::has_word("arn id name self_link url", address.name) ||
-            named->second.get(address.name) || module_.schemas().of(named->second)[address.name]);
+            named->second.get(address.name).exists() ||
+            module_.schemas().of(named->second)[address.name]);
   }
 
   [[nodiscard]] bool is_declared(const Address& address) const {

@@ -39,7 +39,7 @@ class SettingsCheck : public RuleCheck {
  private:
   static bool has_required_version(const Document& document) {
     for (const BlockView& block : document.blocks(grammar::terraform_block.name))
-      if (block.get("required_version")) return true;
+      if (block.get("required_version").exists()) return true;
     return false;
   }
 
@@ -82,7 +82,7 @@ class SettingsCheck : public RuleCheck {
 
   void check_required_version(const BlockView& block) {
     const ValueReader value = block.get("required_version");
-    if (!value) return;
+    if (!value.exists()) return;
     const std::string constraint = text_of_constraint(value);
     if (!is_version_constraint(constraint)) return;
     const Target target = module_.target().value_or(Target());

@@ -106,7 +106,8 @@ class StaticContextCheck : public RuleCheck {
                        const DocumentPart& use) {
     const ReferenceSteps steps(reference);
     if (steps.starts_with(AddressKind::local) && locals_.emplace(steps[1]).second) {
-      if (const ValueReader local = scope_.local_source(steps[1])) pending_.push_back(local);
+      if (const ValueReader local = scope_.local_source(steps[1]); local.exists())
+        pending_.push_back(local);
     }
     // `ReferenceCheck` reports undeclared objects.
     const bool is_module = steps.starts_with(AddressKind::module);

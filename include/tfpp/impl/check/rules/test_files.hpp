@@ -157,7 +157,7 @@ class TestFileCheck : public RuleCheck {
   }
 
   void check_providers(const TestFileNames& names, const BlockView& run) {
-    for (const ObjectMember& member : run.get("providers").members()) {
+    for (const ObjectMember& member : if_literal(run.get("providers")).members()) {
       if (!is_written_string(member.value)) continue;
       const std::string_view text = text_in(member.value);
       if (names.has_provider(provider_name(text))) continue;
@@ -176,8 +176,10 @@ class TestFileCheck : public RuleCheck {
              ModuleUnderTest* module) {
     if (expression.block().row() == grammar::variables_block) {
       check_calls(expression, true);
+      TypeArguments types(expression.tree);
       return for_each_reference(expression.tree, expression.position.local_names,
                                 [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
+                                  if (types.contain(node)) return;
                                   check_shared_value(names, expression, ReferenceSteps(node),
                                                      module);
                                 });
@@ -318,6 +320,12 @@ class TestFileCheck : public RuleCheck {
   /// Checks a reference in the top-level `variables` block.
   void check_shared_value(const TestFileNames& names, const CheckedExpression& expression,
                           const ReferenceSteps& steps, const ModuleUnderTest* module) {
+    if (!steps.starts_with(grammar::run_block) && !steps.starts_with(AddressKind::variable)) {
+      return report(expression, steps, steps.size() - 1,
+                    {rules::reference_in_test_variables,
+                     "The top-level variables of a test file can refer only to variables and to "
+                     "runs, and not to the module under test."});
+    }
     if (!module_.target() || !steps.is_name(1)) return;
     if (steps.starts_with(grammar::run_block))
       require(grammar::test_variable_runs_since, "a reference to a run in the top-level variables",
@@ -326,6 +334,14 @@ class TestFileCheck : public RuleCheck {
         !require(grammar::test_variable_references_since, "a reference in the top-level variables",
                  expression, steps))
       return;
+    if (steps[1] == place_of(expression.position.value).name) {
+      // Without chains, the name means the value from outside the file.
+      if (!module_.has(grammar::test_variable_chains_since)) return;
+      return report(expression, steps, 1,
+                    {rules::reference_in_test_variables, joined({"Self reference: var.", steps[1]}),
+                     "A top-level variable of a test file cannot refer to itself. Give the value "
+                     "from outside another name."});
+    }
     // OpenTofu accepts it if the module declares the variable, which an unknown module may do.
     const bool may_work = module_.target()->product == grammar::Product::opentofu &&
                           (module == nullptr || !module->lacks_variable(steps[1]));

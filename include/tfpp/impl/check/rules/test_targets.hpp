@@ -50,9 +50,9 @@ class TestTargetCheck {
 
   /// Checks `target` and `replace` in `plan_options`.
   void check_options(const BlockView& options) {
-    for (const ValueReader value : options.get("target"))
+    for (const ValueReader value : if_literal(options.get("target")))
       with_target(value, [](const TargetAddress&) {});
-    for (const ValueReader value : options.get("replace")) {
+    for (const ValueReader value : if_literal(options.get("replace"))) {
       with_target(value, [&](const TargetAddress& target) {
         if (target.kind == AddressKind::module) report_address(value);
       });

@@ -95,7 +95,7 @@ class UnevaluatedParts : public RuleCheck {
   }
 
   bool is_in_id_without_elements(const BlockView& import, const DocumentPart& part) {
-    if (module_.is_for_opentofu() || !import.get("for_each") ||
+    if (module_.is_for_opentofu() || !import.get("for_each").exists() ||
         argument_around(import, part) != "id")
       return false;
     const EvaluatedValue all = scope_.evaluate(import.get("for_each")).value;

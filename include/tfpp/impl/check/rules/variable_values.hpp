@@ -44,9 +44,9 @@ class VariableValueCheck : public RuleCheck {
   /// Returns whether Terraform reads the value as a block, which it does if a name maps to an
   /// object or a nonempty list.
   static bool has_declaration(const ValueReader& value) {
-    for (const ValueReader element : value)
+    for (const ValueReader element : if_literal(value))
       if (element.is_object() && has_declaration(element)) return true;
-    for (const ObjectMember& member : value.members())
+    for (const ObjectMember& member : if_literal(value).members())
       if (member.value.is_object() || (member.value.is_list() && !member.value.empty()))
         return true;
     return false;

@@ -5,6 +5,7 @@
 #include <tfpp/check.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/check/testing/held_subject.hpp>
+#include <tfpp/impl/files/load/file_selection.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -22,13 +23,19 @@ inline Diagnostics check_subject(const testing::Subject& subject, const CheckOpt
   return subject.visit([&](const auto& what) { return check(what, options); });
 }
 
-/// Returns whether the subject is a directory in which the target reads no file.
+/// Returns whether the subject comes from a path at which the target reads no configuration file.
 inline bool lacks_files(const testing::Subject& subject, const CheckOptions& options) {
-  if (Access::directory(subject) == nullptr || !Access::directory(subject)->files().empty())
+  if (!DocumentAccess::source(subject.document()).lacks_file || !subject.document().empty())
     return false;
+  if (Access::directory(subject) == nullptr) return true;
   const std::optional<LoadedDirectory> again =
       reloaded_for(*Access::directory(subject), options.target);
-  return !again || again->files().empty();
+  return !again || !has_configuration_file(again->files());
+}
+
+/// Returns whether the subject includes the modules that it calls, unlike a document or a file.
+inline bool covers_modules(const testing::Subject& subject) {
+  return Access::directory(subject) != nullptr || Access::held(subject) != nullptr;
 }
 
 /// Returns a failed verdict that shows `message`, followed by the diagnostics.
@@ -60,14 +67,21 @@ TFPP_INLINE Verdict checks_clean(const Subject& subject, const CheckOptions& opt
   if (detail::Access::held(subject) != nullptr && detail::Access::held(subject)->reached().empty())
     return testing::Verdict::cannot_tell(subject.problem());
   const Diagnostics found = detail::check_subject(subject, options);
-  if (found.empty() && detail::lacks_files(subject, options))
+  if (detail::lacks_files(subject, options))
     return testing::Verdict::cannot_tell(subject.problem());
+  if (found.empty() && !found.notes().empty() && detail::covers_modules(subject))
+    return testing::Verdict::cannot_tell(
+        detail::failed_check("cannot tell, because not everything was checked. Do what the notes "
+                             "say, or add their rule to CheckOptions::disabled",
+                             found)
+            .message());
   if (found.empty() || detail::unchecked_folders(found) != found.size())
     return detail::is_clean(found);
   return testing::Verdict::cannot_tell(
       detail::failed_check("cannot tell without the project", found).message());
 }
 TFPP_INLINE Verdict checks_clean(const ModuleFiles& files, const CheckOptions& options) {
+  if (files.files().empty()) return Verdict::cannot_tell("cannot tell, because there are no files");
   return detail::is_clean(check(files, options));
 }
 
@@ -77,12 +91,14 @@ TFPP_INLINE Verdict has_diagnostic(const Subject& subject, std::string_view rule
     return testing::Verdict::cannot_tell(subject.problem());
   const Diagnostics found = detail::check_subject(subject, options);
   Verdict verdict = has_diagnostic(found, rule, address);
-  if (verdict || (subject.problem().empty() && detail::unchecked_folders(found) == 0))
-    return verdict;
+  const bool has_gaps = detail::unchecked_folders(found) != 0 ||
+                        (detail::covers_modules(subject) && !found.notes().empty());
+  if (verdict || (subject.problem().empty() && !has_gaps)) return verdict;
   return testing::Verdict::cannot_tell(verdict.message());
 }
 TFPP_INLINE Verdict has_diagnostic(const ModuleFiles& files, std::string_view rule,
                                    std::string_view address, const CheckOptions& options) {
+  if (files.files().empty()) return Verdict::cannot_tell("cannot tell, because there are no files");
   return has_diagnostic(check(files, options), rule, address);
 }
 

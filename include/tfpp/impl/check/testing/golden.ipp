@@ -43,12 +43,12 @@ class GoldenFile {
     std::string message =
         error_ != 0 ? joined({"cannot read ", path_, ": ", system::error_text(error_)})
                     : joined({path_, " differs:\n", difference(document, text, options.schemas)});
-    if (!is_env_flag_set(update)) {
-      return {false,
-              message += joined({"\nset ", update, "=1 in the environment to write the file"})};
-    }
-    if (is_env_flag_set("CI")) {
-      return {false, message += joined({"\n", update, " is ignored because CI is set"})};
+    if (!is_env_flag_set(update) || is_env_flag_set("CI")) {
+      message += is_env_flag_set(update)
+                     ? joined({"\n", update, " is ignored because CI is set"})
+                     : joined({"\nset ", update, "=1 in the environment to write the file"});
+      return error_ != 0 ? testing::Verdict::cannot_tell(message)
+                         : testing::Verdict(false, message);
     }
     std::error_code ignored;  // If this fails, save() reports the error.
     const std::filesystem::path directory = filesystem_path(path_).parent_path();
@@ -69,11 +69,12 @@ class GoldenFile {
                              bool /*with_comments*/) {
         return report_lines(screened_changes(before, after, {.with_locations = true}).report);
       };
-      const std::string changes = with_conformed(*golden, document, {.schemas = schemas}, report);
+      const std::string changes =
+          with_conformed(golden.partial(), document, {.schemas = schemas}, report);
       if (!changes.empty()) return std::string(text::without_newline(changes));
     }
     bool has_secret = !golden && mentions_secret(expected_);
-    for (const Document* one : {&*golden, &document})
+    for (const Document* one : {&golden.partial(), &document})
       has_secret = has_secret || Access::with(schemas, *one, [&](const Document& described) {
                      SecretIndex index;
                      index.add(described);
@@ -126,7 +127,7 @@ TFPP_INLINE Verdict matches_golden(const Subject& subject, const std::filesystem
   try {
     return detail::GoldenFile(path).compare(*document, options);
   } catch (const Error& error) {
-    return {false, error.what()};
+    return Verdict::cannot_tell(error.what());
   }
 }
 

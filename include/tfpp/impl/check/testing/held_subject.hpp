@@ -101,12 +101,12 @@ class HeldSubject {
     const std::string_view name = std::string_view(path).substr(path.rfind('/') + 1);
     if (!name.starts_with('.') && FileName(name).is_configuration())
       names_[folder_of(path)].insert(path);
-    if (files_.is_laid_over && FileName(name).is_automatic())
+    if (!files_.saved_in.empty() && FileName(name).is_automatic())
       value_names_[folder_of(path)].insert(path);
   }
 
   void follow_calls(const LoadedDirectory& directory) {
-    for (const BlockView& call : directory->blocks(grammar::module_block.name)) {
+    for (const BlockView& call : directory.partial().blocks(grammar::module_block.name)) {
       const std::string source = call.get("source").try_as<std::string>().value_or("");
       if (is_local_source(source)) reach(called_folder(directory.path(), source));
     }
@@ -144,7 +144,7 @@ class HeldSubject {
           built == files_.documents.end()
               ? load(files_.texts.at(path).str(), {.name = path})
               : load(json_to_print(built->second), {.name = path, .syntax = Syntax::json});
-      out.push_back({.path = path, .document = *file});
+      out.push_back({.path = path, .document = file.partial()});
     }
     return out;
   }
@@ -159,7 +159,7 @@ class HeldSubject {
     if (const auto built = files_.documents.find(path); built != files_.documents.end())
       return combine(module, path, built->second);
     const Loaded loaded = load(files_.texts.at(path).str(), {.name = path});
-    if (loaded) return combine(module, path, *loaded);
+    if (loaded) return combine(module, path, loaded.partial());
     std::string problem = joined({path, " does not load:\n", loaded.diagnostics().text()});
     problem.pop_back();
     return problem;

@@ -35,11 +35,12 @@ class ListRule final : public MatcherRule {
     if (kind_ == Kind::any_order) return match_each(found, place, record);
     if (!place.doubt().empty() && kind_ != Kind::in_order)
       return record.reject(description(), place);
-    if (kind_ == Kind::equal && place.type().kind() == SchemaType::Kind::set)
-      return match_set(found, place, record);
-    if (!place.has_known_order()) return match_in_any_order(found, place, record);
-    if (kind_ == Kind::in_order) return match_subsequence(found, place, record);
-    match_exactly(found, record);
+    MatchRecord attempt = record.attempt();
+    match_together(found, place, attempt);
+    if (attempt.differs() && has_only_more_elements(found, place, record))
+      return record.doubt(description(), place,
+                          "it has more elements; use contains, elements or exactly");
+    record.take(std::move(attempt));
   }
 
   [[nodiscard]] std::string description() const override {
@@ -74,6 +75,27 @@ class ListRule final : public MatcherRule {
     return place.form() == Found::text && Access::wanted(expected) == Wanted::string &&
            name_values_of({expected}, named) &&
            place.primitive().as_string().find(named[0].as_string()) != std::string::npos;
+  }
+
+  void match_together(const std::vector<TestedValue>& found, const TestedValue& place,
+                      MatchRecord& record) const {
+    if (kind_ == Kind::equal && place.type().kind() == SchemaType::Kind::set)
+      return match_set(found, place, record);
+    if (!place.has_known_order()) return match_in_any_order(found, place, record);
+    if (kind_ == Kind::in_order) return match_subsequence(found, place, record);
+    match_exactly(found, record);
+  }
+
+  /// A plain list in a guard may be meant as `contains`.
+  [[nodiscard]] bool has_only_more_elements(const std::vector<TestedValue>& found,
+                                            const TestedValue& place,
+                                            const MatchRecord& record) const {
+    if (kind_ != Kind::equal || record.is_exact || expected_.empty() ||
+        found.size() <= expected_.size())
+      return false;
+    MatchRecord attempt = record.attempt();
+    match_each(found, place, attempt);
+    return !attempt.differs();
   }
 
   void match_unset(const TestedValue& place, MatchRecord& record) const {

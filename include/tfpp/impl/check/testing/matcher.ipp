@@ -17,9 +17,9 @@ inline bool differs_as_list_and_element(const testing::Matcher& matcher, const T
                                         const MatchRecord& record) {
   if (place.form() != Found::list)
     return Access::rule(matcher)->differs_from_list_of(place, record);
-  // Braces for a nested block may be meant for only some of its members.
+  // Braces may be meant for only some members of an element.
   MatchRecord lenient = record.attempt();
-  lenient.allows_more = record.allows_more || (place.is_provider_block() && !record.is_exact);
+  lenient.allows_more = record.allows_more || !record.is_exact;
   const auto differs = [&](const TestedValue& one) {
     return attempted(matcher, one, lenient).differs();
   };

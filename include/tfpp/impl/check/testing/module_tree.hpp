@@ -29,7 +29,7 @@ class ModuleTree {
  public:
   struct TreeNode {
     const LoadedDirectory* directory = nullptr;
-    TestedModule scope{&**directory};
+    TestedModule scope{&directory->partial()};
     /// The first way to the module: `module.a.module.b.`
     std::string prefix{};
     /// The same, as the keys of installed modules start: `a.b.`
@@ -52,7 +52,7 @@ class ModuleTree {
     if (held == nullptr || !on_disk_.empty()) {
       // Only the settings of the root are needed to load its modules.
       Document settings;
-      DocumentAccess::source(settings).schemas = DocumentAccess::source(*root).schemas;
+      DocumentAccess::source(settings).schemas = DocumentAccess::source(root.partial()).schemas;
       const LoadedDirectory& empty = settings_.emplace(on_disk_, std::move(settings),
                                                        std::vector<LoadedFile>(), Diagnostics());
       folders_.emplace(root_.emplace(checked_module(empty, target_of(root))));
@@ -113,7 +113,7 @@ class ModuleTree {
   }
 
   void visit(TreeNode& node, std::size_t depth) {
-    const auto index = BlockIndex::of(**node.directory);
+    const auto index = BlockIndex::of(node.directory->partial());
     for (const BlockView& call : index->starting_with(grammar::module_block.name)) {
       const std::string address = node.prefix + call.address();
       const std::string problem = follow(node, call, address, depth);

@@ -138,8 +138,8 @@ class ObjectRule final : public MatcherRule {
         // The braces may be meant for any one of several blocks, and for only some members.
         if (place.is_repeatable())
           return record.doubt(Wording::nothing(), found, "use contains and superset");
-        if (place.is_provider_block() && !record.is_exact)
-          return record.doubt(Wording::nothing(), found, "use superset");
+        if (!record.is_exact && (!members_.empty() || place.is_provider_block()))
+          return record.doubt(Wording::nothing(), found, "use superset, or exactly");
         record.fail(Wording::nothing(), found.wording());
       });
     }

@@ -29,7 +29,8 @@ TFPP_INLINE Verdict references(const Subject& subject, std::string_view from, st
     modules.emplace_back(&subject.document(), "");
   } else {
     for (const auto* folder : detail::Access::held(subject)->reached())
-      modules.emplace_back(&*folder->directory, detail::HeldSubject::in_folder(folder->directory));
+      modules.emplace_back(&folder->directory.partial(),
+                           detail::HeldSubject::in_folder(folder->directory));
   }
   for (const auto& [module, folder] : modules) {
     const bool has_wildcards = from.find_first_of("*?") != std::string_view::npos;

@@ -31,7 +31,13 @@ TFPP_INLINE Verdict has_diagnostic(const Diagnostics& found, std::string_view ru
   std::string text = found.text();
   if (text.empty()) return {false, joined({"expected ", wanted, hint, ", found no diagnostics"})};
   text.pop_back();
-  return {false, joined({"expected ", wanted, hint, ", found:\n", text})};
+  text = joined({"expected ", wanted, hint, ", found:\n", text});
+  for (const Diagnostic& one : found) {
+    if (one.violates(rules::too_many_problems, rules::unreadable_file, rules::unreadable_folder,
+                     rules::json_syntax, rules::native_syntax))
+      return Verdict::cannot_tell(std::move(text));
+  }
+  return {false, std::move(text)};
 }
 
 }  // namespace tfpp::testing

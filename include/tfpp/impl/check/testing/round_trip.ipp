@@ -48,7 +48,7 @@ TFPP_INLINE Verdict round_trips(const Subject& subject, const WriteOptions& opti
     const Loaded loaded = load(text.str(), {.name = path});
     if (!loaded)
       return {false, detail::joined({path, " does not load:\n", loaded.diagnostics().text()})};
-    if (Verdict verdict = judge(path, *loaded); !verdict) return verdict;
+    if (Verdict verdict = judge(path, loaded.partial()); !verdict) return verdict;
   }
   return {true, "all documents round-trip"};
 }

@@ -7,6 +7,7 @@
 #include <tfpp/impl/check/stamp.hpp>
 #include <tfpp/impl/check/testing/held_subject.hpp>
 #include <tfpp/impl/check/testing/module_tree.hpp>
+#include <tfpp/impl/files/load/file_selection.hpp>
 
 #include <memory>
 #include <string_view>
@@ -14,7 +15,10 @@
 
 namespace tfpp::testing {
 
-TFPP_INLINE Subject::Subject(const Document& document) noexcept : document_(&document) {}
+TFPP_INLINE Subject::Subject(const Document& document) : document_(&document) {
+  if (document.empty() && detail::DocumentAccess::source(document).lacks_file)
+    problem_ = "cannot tell, because the document was loaded from a path without Terraform files";
+}
 TFPP_INLINE Subject::Subject(const Loaded& loaded) { bind(loaded, "the text"); }
 TFPP_INLINE Subject::Subject(const LoadedDirectory& directory) { bind(directory, "the directory"); }
 TFPP_INLINE Subject::~Subject() = default;
@@ -51,18 +55,18 @@ TFPP_INLINE Subject::Subject(Held /*tag*/,
 
 TFPP_INLINE void Subject::bind(const Loaded& loaded, std::string_view name) {
   text_ = &loaded;
-  document_ = &*loaded;
+  document_ = &loaded.partial();
   note(loaded.diagnostics(), name);
 }
 
 TFPP_INLINE void Subject::bind(const LoadedDirectory& directory, std::string_view name) {
   directory_ = &directory;
-  document_ = &*directory;
+  document_ = &directory.partial();
   read_modules_ = [](const Subject& self) {
     return std::make_shared<const detail::ModuleTrees>(*self.directory_);
   };
   note(directory.diagnostics(), name);
-  if (problem_.empty() && directory.files().empty())
+  if (problem_.empty() && !detail::has_configuration_file(directory.files()))
     problem_ = detail::joined({"cannot tell, because ", name, " has no Terraform files"});
 }
 

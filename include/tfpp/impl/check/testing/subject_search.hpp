@@ -239,7 +239,7 @@ class SubjectSearch {
 
   void select_locals(const Document& document) {
     const auto add = [&](std::string_view name, const ValueReader& value) {
-      if (value && Access::selects(selector_, std::vector{name}))
+      if (value.exists() && Access::selects(selector_, std::vector{name}))
         found_.push_back({BlockAddress::of_local(name).text(),
                           {},
                           TestedValue(node_of(value), place_of(value).reading)});

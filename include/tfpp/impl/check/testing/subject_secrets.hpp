@@ -48,7 +48,7 @@ struct SubjectSecrets {
     SecretIndex index;
     // A template that is kept by hand is only on the disk.
     const auto on_disk = [&](const std::string& path) {
-      const bool is_in_folder = held != nullptr && held->is_laid_over;
+      const bool is_in_folder = held != nullptr && !held->saved_in.empty();
       return is_in_folder && !filesystem_path(path).has_root_path()
                  ? saved_directory_of(held->saved_in, path)
                  : path;

@@ -430,9 +430,9 @@ TFPP_INLINE TestedValue TestedValue::in_body(const BlockView& body, std::string_
   for (const NodeRef block : step.blocks)
     if (block.as_block()) nested.emplace_back(block.as_block(), Access::owner(body));
   const ValueReader value = body.get(name);
-  if (value && !nested.empty())
+  if (value.exists() && !nested.empty())
     return unknown(joined({"both an argument and blocks named ", name}));
-  if (value) {
+  if (value.exists()) {
     out.is_ordered_ = step.own_argument != nullptr && step.own_argument->ordered;
     if (!out.item_) out.may_be_blocks_ = step.may_hold_blocks;
     const ArgumentRef argument = Access::items(body).argument(name);

@@ -22,10 +22,10 @@ struct AnyTag {
   AnyTag(const Tag& /*tag*/) noexcept {}  // NOLINT(google-explicit-constructor)
 };
 
-/// A `Value`, `Literal`, `List`, `Object` or `ValueReader`.
+/// A `Value`, `Literal`, `List`, `Object`, `ValueReader` or `JsonValue`.
 struct AnyValue {
   template <class T>
-  requires std::derived_from<T, StoredValue> || std::same_as<T, ValueReader> AnyValue(
+  requires std::derived_from<T, StoredValue> || std::derived_from<T, ValueReader> AnyValue(
       const T& value)
       : view(value) {}  // NOLINT(google-explicit-constructor)
 

@@ -48,6 +48,11 @@ inline BlockLikeness likeness_of(ValueRef value) {
   return has_only_strings ? unlikely : likely;
 }
 
+/// Returns whether `value` is `null` or `[]`, which JSON also allows for a type without blocks.
+inline bool means_no_blocks(ValueRef value) noexcept {
+  return value.is_null() || (value.is_list() && value.empty());
+}
+
 /// Returns whether an undecided argument is written as nested blocks.
 inline bool is_assumed_blocks(ArgumentRef argument) {
   const BlockLikeness likeness = likeness_of(argument.value());

@@ -57,7 +57,7 @@ TFPP_INLINE ValueReader BlockView::get(std::string_view name) const {
   ValueReader found;
   if (!node_.as_value()) return found;
   for_each_argument([&](std::string_view argument, const ValueReader& value) {
-    if (!found && argument == name) found = value;
+    if (!found.exists() && argument == name) found = value;
   });
   return found;
 }
@@ -163,7 +163,7 @@ TFPP_INLINE std::vector<std::string> BlockView::comments() const {
 }
 
 TFPP_INLINE ValueReader BlockView::at(std::string_view name) const {
-  if (ValueReader value = get(name)) return value;
+  if (ValueReader value = get(name); value.exists()) return value;
   std::string message = node() ? detail::describe_with_place(node()) : address();
   message.append(" has no argument \"").append(name).append("\"");
   detail::SimilarNames similar(name);

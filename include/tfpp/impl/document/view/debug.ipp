@@ -22,7 +22,7 @@ inline std::string text_of_object(std::string_view type, const void* object) {
   if (type == "Expr") return to_native(*static_cast<const Expr*>(object));
   if (type == "ValueReader") {
     const auto& value = *static_cast<const ValueReader*>(object);
-    return value ? value.json() : "<absent>";
+    return value.exists() ? value.json() : "<absent>";
   }
   if (type != "BlockView") return "<not a class that tfpp prints>";
   const auto& block = *static_cast<const BlockView*>(object);

@@ -62,7 +62,7 @@ class ImpliedProviders {
     const bool has_type = row == grammar::resource_block || row == grammar::data_block ||
                           row == grammar::ephemeral_block || row == grammar::action_block ||
                           row == grammar::scoped_data_block;
-    if (!has_type || block.get("provider")) return;
+    if (!has_type || block.get("provider").exists()) return;
     const std::string_view type = block.label(0);
     add(detail::implied_local_name(type));
   }

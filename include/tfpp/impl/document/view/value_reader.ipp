@@ -22,6 +22,14 @@
 
 namespace tfpp {
 
+TFPP_INLINE ValueReader::operator bool() const {
+  if (node_ && node_.tag() == detail::Tag::boolean && !node_.is_true())
+    fail(
+        {"the value is set, and it is false, so a condition could mean either; call exists() to "
+         "test whether it is set, and as_bool() or value_or(false) to test the value"});
+  return exists();
+}
+
 TFPP_INLINE ValueKind ValueReader::kind() const {
   if (!node_) return ValueKind::null;
   if (node_.is_text() && is_raw_template()) {
@@ -122,6 +130,13 @@ TFPP_INLINE detail::ValueRef ValueReader::existing() const {
   return node_;
 }
 
+TFPP_INLINE void ValueReader::require_literal() const {
+  if (is_expr())
+    fail(
+        {"the value is an expression, so only Terraform knows its elements and members; test "
+         "is_expr() first, and read it with as_expr()"});
+}
+
 TFPP_INLINE bool ValueReader::is_raw_template() const noexcept {
   return node_.is_verbatim() &&
          detail::role_of(node_, place_.reading, false) == detail::TextRole::template_text;
@@ -139,10 +154,9 @@ TFPP_INLINE std::optional<std::string> ValueReader::raw_literal() const {
 
 TFPP_INLINE void ValueReader::fail_kind(std::string_view expected) const {
   const ValueKind found = kind();
-  if (found == ValueKind::expression) {
-    fail({"expected ", expected, ", but found the expression `", node_.text(),
-          "`; read it with as_expr()"});
-  }
+  // The literal text in an expression may be a secret.
+  if (found == ValueKind::expression)
+    fail({"expected ", expected, ", but found an expression; read it with as_expr()"});
   fail({"expected ", expected, ", but found ", detail::name_of(found)});
 }
 
@@ -157,7 +171,8 @@ TFPP_INLINE ValueReader::Iterator ValueReader::Iterator::operator++(int) noexcep
   return before;
 }
 
-TFPP_INLINE ValueReader::Iterator ValueReader::begin() const noexcept {
+TFPP_INLINE ValueReader::Iterator ValueReader::begin() const {
+  require_literal();
   return node_ && node_.is_list() ? Iterator(node_.elements().begin(), place_) : Iterator();
 }
 
@@ -166,23 +181,26 @@ TFPP_INLINE ValueReader::Iterator ValueReader::end() const noexcept {
 }
 
 TFPP_INLINE std::vector<ObjectMember> ValueReader::members() const {
+  require_literal();
   std::vector<ObjectMember> out;
   detail::for_each_object_member(*this, [&](const ObjectMember& member) { out.push_back(member); });
   return out;
 }
 
-TFPP_INLINE std::size_t ValueReader::size() const noexcept {
+TFPP_INLINE std::size_t ValueReader::size() const {
+  require_literal();
   if (!node_) return 0;
   return node_.is_object() ? node_.members().size() : node_.elements().size();
 }
 
-TFPP_INLINE ValueReader ValueReader::operator[](std::size_t index) const noexcept {
+TFPP_INLINE ValueReader ValueReader::operator[](std::size_t index) const {
   for (ValueReader element : *this)
     if (index-- == 0) return element;
   return {{}, place_};
 }
 
-TFPP_INLINE ValueReader ValueReader::operator[](std::string_view name) const noexcept {
+TFPP_INLINE ValueReader ValueReader::operator[](std::string_view name) const {
+  require_literal();
   if (!node_) return {{}, place_};
   for (const auto [key, value] : node_.members()) {
     if (key.is_text() ? key.text() == name : !name.empty() && detail::constant_key(key) == name)

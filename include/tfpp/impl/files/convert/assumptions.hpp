@@ -27,8 +27,8 @@ class Assumptions {
       top_ = block;
       if (syntax == Syntax::native) {
         Tape copy;
-        return find_undecided(
-            DataBlocks(syntax).apply(node_of(block), attributes_of(node_of(block)), copy), {}, {});
+        const AttributeBlocks at = attributes_of(node_of(block));
+        return find_undecided(DataBlocks(syntax).apply(node_of(block), at, copy), at, {}, {});
       }
       if (DocumentAccess::source(document_).syntax == Syntax::native && !schemas_.of(block) &&
           !has_attribute_table(block.label(0)))
@@ -39,17 +39,21 @@ class Assumptions {
 
  private:
   /// @param route see `NamedPlaces::locate`
-  void find_undecided(BlockRef block, const std::string& prefix, const std::string& route) {
+  void find_undecided(BlockRef block, const AttributeBlocks& at, const std::string& prefix,
+                      const std::string& route) {
     AssumedBlocks assumed(block);
     for (const ItemRef item : block.items()) {
       if (const BlockRef nested = item.as_block())
-        find_undecided(nested, joined({prefix, nested.type(), "."}),
+        find_undecided(nested, attributes_of(nested, at), joined({prefix, nested.type(), "."}),
                        NamedPlaces::route_into(route, nested));
       const ArgumentRef argument = item.as_argument();
-      if (!argument || !is_undecided(block, argument) ||
-          likeness_of(argument.value()) == BlockLikeness::impossible)
-        continue;
+      if (!argument || !is_undecided(block, argument)) continue;
       const std::string path = joined({prefix, argument.name()});
+      if (means_no_blocks(argument.value()) && !at[argument.name()].is_attribute())
+        add(path, joined({route, "/", argument.name()}), "an argument",
+            "If it is a nested block, remove it: only JSON can say with [] or null that there is "
+            "none.");
+      if (likeness_of(argument.value()) == BlockLikeness::impossible) continue;
       const bool is_blocks = assumed.contains(argument);
       if (!assumed.is_repeated(argument))
         add(path, joined({route, "/", argument.name()}), is_blocks ? "a block" : "an argument",
@@ -57,7 +61,8 @@ class Assumptions {
       if (!is_blocks) continue;
       const BlockExpansion blocks(block, {{}, argument});
       for (const BlockRef nested : blocks.items().blocks())
-        find_undecided(nested, path + '.', NamedPlaces::route_into(route, nested));
+        find_undecided(nested, attributes_of(nested, at), path + '.',
+                       NamedPlaces::route_into(route, nested));
     }
   }
 

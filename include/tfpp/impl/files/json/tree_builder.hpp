@@ -20,12 +20,12 @@
 
 namespace tfpp::detail {
 
-[[noreturn]] inline void fail_expression_in_json(std::string_view text,
-                                                 std::string_view advice = {}) {
-  fail({"the expression `", text,
-        "` has no value before Terraform evaluates it; a value for Boost.JSON must not contain "
-        "expressions",
-        advice});
+/// The message does not quote the expression, whose literal text may be a secret.
+[[noreturn]] inline void fail_expression_in_json(std::string_view advice = {}) {
+  fail(
+      {"an expression has no value before Terraform evaluates it; a value for Boost.JSON must not "
+       "contain expressions",
+       advice});
 }
 
 /// Builds a `boost::json::value` from sink events.
@@ -50,10 +50,10 @@ class BoostJsonBuilder final : public ValueSink {
   void text(std::string_view value, bool is_raw) override {
     if (is_raw &&
         (value.find("${") != std::string_view::npos || value.find("%{") != std::string_view::npos))
-      fail_expression_in_json(value);
+      fail_expression_in_json();
     add([&] { stack_.push_string({value.data(), value.size()}); });
   }
-  void expression(ExprView value) override { fail_expression_in_json(value.text); }
+  void expression(ExprView /*value*/) override { fail_expression_in_json(); }
   void begin_list() override { sizes_.push_back(0); }
   void end_list() override {
     const std::size_t size = take_size();

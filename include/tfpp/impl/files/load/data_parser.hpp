@@ -27,7 +27,7 @@ class DataParser {
 
   void parse_json() {
     const std::string_view why_json =
-        file_.name().ends_with(".json") && file_.starts_like_json()
+        ends_in_any_case(file_.name(), ".json") && file_.starts_like_json()
             ? ""
             : "unless its name ends in .yaml, .csv or .tfvars, the file must be JSON: ";
     if (const std::size_t at = blank_comments_and_trailing_commas(file_.contents()); at != none)

@@ -51,7 +51,8 @@ class DirectoryLoader {
   /// Loads the files of a directory again, now that the providers of its blocks are known. Each
   /// file keeps its target unless the options have one.
   void add_with_schemas(const LoadedDirectory& directory) {
-    schemas_ = std::make_shared<ModuleSchemas>(*directory, options_.schemas, options_.target);
+    schemas_ =
+        std::make_shared<ModuleSchemas>(directory.partial(), options_.schemas, options_.target);
     for (const Diagnostic& diagnostic : directory.diagnostics()) {
       if (diagnostic.violates(rules::unreadable_file, rules::unreadable_folder) ||
           (diagnostic.violates(rules::ignored_file) && !is_terraform(options_.target)))
@@ -119,12 +120,19 @@ class DirectoryLoader {
   }
 
   LoadedDirectory result(std::string path, Document module) {
+    Source& source = DocumentAccess::source(module);
     for (const Diagnostic& one : diagnostics_) {
       if (one.violates(rules::unreadable_file, rules::unreadable_folder) &&
           system::type_of(path) != system::FileType::missing)
-        DocumentAccess::source(module).loss = loss_text(one);
+        source.loss = loss_text(one);
+      if (one.violates(rules::ignored_file) && source.loss.empty() &&
+          FileName(one.range.file).is_configuration())
+        source.loss = joined({"the document is incomplete, because ", one.range.file,
+                              " was skipped; give load_directory a target, which is OpenTofu to "
+                              "read that file, or Terraform to ignore it"});
     }
-    if (schemas_) set_schemas(DocumentAccess::source(module), schemas_);
+    source.lacks_file = !has_configuration_file(files_);
+    if (schemas_) set_schemas(source, schemas_);
     if (schemas_ && !diagnostics_.empty()) {
       std::map<std::string, std::string_view> texts;
       for (const LoadedFile& file : files_)
@@ -159,7 +167,7 @@ class DirectoryLoader {
 
   void add(const std::string& path, Loaded loaded) {
     diagnostics_.add(loaded.diagnostics());
-    files_.push_back({path, is_override_name(path), *std::move(loaded)});
+    files_.push_back({path, is_override_name(path), std::move(loaded).partial()});
   }
 
   const LoadOptions& options_;

@@ -79,7 +79,7 @@ class FileLoader {
 
   Document finish(Diagnostics& diagnostics) {
     DocumentAccess::source(document_) = std::move(source_);
-    if (error_ || !findings_.empty()) report(diagnostics);
+    if (error_ || !findings_.empty() || first_repair_) report(diagnostics);
     DocumentAccess::source(document_).loss = has_dropped_text_ ? loss_text(diagnostics) : "";
     if (needs_reading_) JsonReading::apply(document_);
     exempt_unfinished_blocks(document_, context_.is_override);
@@ -128,6 +128,8 @@ class FileLoader {
   void parse_repaired() {
     const std::string repaired = repair_json_text(source_.text);
     if (repaired == source_.text) return;
+    std::size_t& at = first_repair_.emplace();
+    while (repaired[at] == source_.text[at]) ++at;
     document_ = DocumentAccess::make(document_.kind());
     parse(repaired);
   }
@@ -143,6 +145,9 @@ class FileLoader {
       const std::size_t at = stopped_at_ < scan.tokens.size() ? scan.tokens[stopped_at_].begin : 0;
       diagnostics.add(locator.locate(JsonProblem{exceeded_limit(), at, at + 1}));
     }
+    if (first_repair_)
+      diagnostics.add(
+          locator.locate(JsonProblem{replaced_characters(), *first_repair_, *first_repair_ + 1}));
     if (findings_.size() > max_load_problems) {
       // Use the last token, so that this finding sorts last.
       findings_[max_load_problems] = {
@@ -153,6 +158,21 @@ class FileLoader {
     }
     for (const LoadProblem& finding : findings_) diagnostics.add(locator.locate(finding));
     diagnostics.sort();
+  }
+
+  [[nodiscard]] Finding replaced_characters() const {
+    const std::string& text = DocumentAccess::source(document_).text;
+    const bool is_escape = text::find_invalid_utf8(text) > *first_repair_;
+    Finding finding(
+        rules::invalid_unicode,
+        joined({is_escape ? "This escape is one half of a surrogate pair"
+                          : "This byte is not valid UTF-8",
+                ". Terraform and tfpp read it, and any later one, as the replacement character "
+                "U+FFFD. ",
+                is_escape ? "Add the other half, or remove it."
+                          : "The file may be in Latin-1 or Windows-1252; save it as UTF-8."}));
+    finding.severity = Severity::warning;
+    return finding;
   }
 
   /// Explains why the parser rejected valid JSON.
@@ -174,6 +194,8 @@ class FileLoader {
   boost::system::error_code error_{};
   /// The last token that the parser delivered.
   TokenIndex stopped_at_ = no_token;
+  /// The offset of the first byte that `parse_repaired` has replaced.
+  std::optional<std::size_t> first_repair_{};
   bool folds_ = true;
   bool needs_reading_ = false;
   bool has_dropped_text_ = false;

@@ -32,6 +32,12 @@ inline bool is_terraform(const std::optional<grammar::Target>& target) noexcept 
   return target && target->product == grammar::Product::terraform;
 }
 
+inline bool has_configuration_file(const std::vector<LoadedFile>& files) {
+  return std::ranges::any_of(files, [](const LoadedFile& file) {
+    return file.document.kind() == FileKind::configuration;
+  });
+}
+
 /// Returns the target for which the files of a directory were selected.
 inline std::optional<grammar::Target> loaded_target(const LoadedDirectory& directory) {
   if (directory.files().empty()) return std::nullopt;

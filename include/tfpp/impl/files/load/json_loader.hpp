@@ -54,7 +54,8 @@ class JsonLoader {
   [[nodiscard]] TokenIndex last_token() const noexcept { return state_.token(); }
   /// Returns whether `JsonReading` may have anything to change. Call `finish` first.
   [[nodiscard]] bool needs_reading() const {
-    if (properties_.has_paths()) return true;
+    if (properties_.has_paths() || properties_.has_repeated_name() || values_.has_repeated_key())
+      return true;
     if (!has_once_iterator_) return false;
     return folding_ == nullptr || OnceFolding::may_be_in_argument(state_.document());
   }

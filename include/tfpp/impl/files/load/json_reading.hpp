@@ -5,6 +5,7 @@
 #include <tfpp/impl/document/write/assumed_blocks.hpp>
 #include <tfpp/impl/document/write/generated_once.hpp>
 #include <tfpp/impl/files/load/once_folding.hpp>
+#include <tfpp/impl/files/load/repeated_keys.hpp>
 #include <tfpp/impl/meaning/edit/document_editor.hpp>
 
 #include <cstddef>
@@ -13,8 +14,8 @@
 namespace tfpp::detail {
 
 /// The JSON loader stores one item for each property. This pass then restores the items that the
-/// writer had: plain blocks for the spelling of generated_once.hpp, and comments beside their
-/// items. `load` needs it only for what `OnceFolding` leaves.
+/// writer had: nested blocks for a repeated key and for the spelling of generated_once.hpp, and
+/// comments beside their items. `load` needs it only for what `OnceFolding` leaves.
 class JsonReading {
  public:
   static void apply(Document& document) {
@@ -40,11 +41,15 @@ class JsonReading {
                 : builder.open_like(block);
     mark_loaded_like(out_, start, block);
     const std::size_t items = out_.size();
+    RepeatedKeyBlocks repeated(body);
     for (const ItemRef item : body.items()) {
+      const ArgumentRef argument = item.as_argument();
       if (const BlockRef nested = item.as_block()) {
         append(nested, attributes_of(nested, at));
-      } else if (!item.as_argument() ||
-                 !append_as_blocks(body, item.as_argument(), at[item.name()])) {
+      } else if (argument && (repeated.contains(item.name()) ||
+                              has_once_form(body, argument, at[item.name()]))) {
+        append_as_blocks(body, argument, at[item.name()]);
+      } else {
         out_.append(item);
       }
     }
@@ -52,12 +57,15 @@ class JsonReading {
     builder.close_block(start);
   }
 
-  /// An argument that holds the form must stand for nested blocks. Returns whether it does.
-  bool append_as_blocks(BlockRef parent, ArgumentRef argument, const AttributeBlocks& at) {
-    if (at.first_inside().empty() || !is_undecided(parent, argument) ||
-        !argument.may_hold_text(once_iterator) ||
-        likeness_of(argument.value()) == BlockLikeness::impossible)
-      return false;
+  /// An argument that holds the form must stand for nested blocks.
+  static bool has_once_form(BlockRef parent, ArgumentRef argument, const AttributeBlocks& at) {
+    return !at.first_inside().empty() && is_undecided(parent, argument) &&
+           argument.may_hold_text(once_iterator) &&
+           likeness_of(argument.value()) != BlockLikeness::impossible;
+  }
+
+  void append_as_blocks(BlockRef parent, ArgumentRef argument, const AttributeBlocks& at) {
+    if (means_no_blocks(argument.value())) return;
     const BlockExpansion expansion(parent, {{}, argument});
     for (const BlockRef block : expansion.items().blocks()) {
       const std::size_t start = out_.size();
@@ -66,7 +74,6 @@ class JsonReading {
       TapeBuilder(out_).set_in_array(start, argument.value().is_list());
       if (at.is_attribute()) TapeBuilder(out_).mark_known_block(start);
     }
-    return true;
   }
 
   Tape& out_;

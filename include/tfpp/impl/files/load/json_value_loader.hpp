@@ -27,6 +27,8 @@ class JsonValueLoader {
   [[nodiscard]] bool is_too_deep() const noexcept { return is_too_deep_; }
   /// Returns whether a list or object is open.
   [[nodiscard]] bool in_value() const noexcept { return !open_.empty(); }
+  /// Returns whether an object that may be the body of a block has repeated a key.
+  [[nodiscard]] bool has_repeated_key() const noexcept { return has_repeated_key_; }
   [[nodiscard]] const StringEncoder& strings() const noexcept { return strings_; }
 
   void append_text(std::string_view text, LoadedForm form) {
@@ -152,9 +154,9 @@ class JsonValueLoader {
 
   /// Reports the current key, or defers that if the object may be the body of a block.
   void note_repeated_key(std::string_view name, const SeenNames::Seen& before, bool may_be_body) {
-    if (may_be_body)
-      return repeated_keys_.push_back({key_, state_.token(), before.at, before.token});
-    report_duplicate_key(name, before.token, state_.token());
+    if (!may_be_body) return report_duplicate_key(name, before.token, state_.token());
+    has_repeated_key_ = true;
+    repeated_keys_.push_back({key_, state_.token(), before.at, before.token});
   }
 
   /// Reports the repeated keys of a completed object. Only nested blocks may share a name.
@@ -189,6 +191,7 @@ class JsonValueLoader {
   StringEncoder strings_;
   ReusedStack<OpenValue> open_{};
   bool is_too_deep_ = false;
+  bool has_repeated_key_ = false;
   /// The form of the next value in the innermost list or object.
   LoadedForm next_form_ = LoadedForm::raw;
   /// The repeated keys of all open objects.

@@ -85,25 +85,25 @@ inline Loaded load_without_schemas(std::string text, const LoadOptions& options,
 
 /// Loads JSON again, after it has been given schemas that describe some of its blocks.
 inline Loaded with_blocks_of_schemas(Loaded first, const LoadOptions& options) {
-  Source& source = DocumentAccess::source(*first);
+  Source& source = DocumentAccess::source(first.partial());
   if (source.syntax == Syntax::native) {
-    AttributeLists::mark(*first, schemas_of(source));
+    AttributeLists::mark(first.partial(), schemas_of(source));
     return first;
   }
-  return load_json_source(std::move(source), first->kind(), is_override_file(options));
+  return load_json_source(std::move(source), first.partial().kind(), is_override_file(options));
 }
 
 /// @pre The document has been given schemas.
 inline Loaded without_sensitive_excerpts(Loaded loaded) {
   if (loaded.diagnostics().empty()) return loaded;
-  const Source& source = DocumentAccess::source(*loaded);
+  const Source& source = DocumentAccess::source(loaded.partial());
   Diagnostics screened = SensitiveArguments::of(source)->screened(
       loaded.diagnostics(), [&](const std::string&) { return std::string_view(source.text); });
-  return {*std::move(loaded), std::move(screened)};
+  return {std::move(loaded).partial(), std::move(screened)};
 }
 
 TFPP_INLINE Loaded apply_schemas(Loaded first, const LoadOptions& options) {
-  if (bind_schemas(*first, options.schemas))
+  if (bind_schemas(first.partial(), options.schemas))
     first = with_blocks_of_schemas(std::move(first), options);
   return without_sensitive_excerpts(std::move(first));
 }
@@ -116,7 +116,8 @@ TFPP_INLINE Loaded load_json(std::string text, const LoadOptions& options,
                              const SchemasOption& schemas) {
   Loaded first = load_without_schemas(std::move(text), options, load_json_source);
   if (schemas.get() == nullptr) return first;
-  if (Access::attach_to(schemas, *first)) first = with_blocks_of_schemas(std::move(first), options);
+  if (Access::attach_to(schemas, first.partial()))
+    first = with_blocks_of_schemas(std::move(first), options);
   return without_sensitive_excerpts(std::move(first));
 }
 
@@ -129,7 +130,7 @@ TFPP_INLINE Loaded load(std::string text, const LoadOptions& options) {
 
 TFPP_INLINE Loaded load_file(const PathText& path, LoadOptions options) {
   if (options.name.empty()) options.name = path;
-  if (!options.syntax && detail::FileName(options.name).suffixes == nullptr)
+  if (!options.syntax && detail::FileName::in_any_case(options.name).suffixes == nullptr)
     options.syntax = file_syntax(path);
   int error = 0;
   std::string text = detail::read_file(path, error);
@@ -140,6 +141,7 @@ TFPP_INLINE Loaded load_file(const PathText& path, LoadOptions options) {
   Diagnostics diagnostics;
   diagnostics.add(detail::diagnostic_for_path(finding, path));
   Document empty;
+  detail::DocumentAccess::source(empty).lacks_file = true;
   // Programs load a file that may be missing, and then create it.
   if (error != ENOENT) detail::DocumentAccess::source(empty).loss = detail::loss_text(diagnostics);
   return {std::move(empty), std::move(diagnostics)};
@@ -151,10 +153,8 @@ TFPP_INLINE Loaded::Loaded(Document document, Diagnostics diagnostics)
 }
 
 TFPP_INLINE const Document& Loaded::value() const& TFPP_LIFETIMEBOUND {
-  if (*this) return document_;
-  std::string message = diagnostics_.text();
-  message.pop_back();
-  throw Error(message);
+  detail::reject_errors(diagnostics_);
+  return document_;
 }
 
 TFPP_INLINE Document& Loaded::value() & TFPP_LIFETIMEBOUND {

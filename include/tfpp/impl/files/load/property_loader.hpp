@@ -96,6 +96,8 @@ class PropertyLoader {
 
   /// Returns whether a comment may have a line `path: text`.
   [[nodiscard]] bool has_paths() const noexcept { return has_paths_; }
+  /// Returns whether a body has two properties of one name.
+  [[nodiscard]] bool has_repeated_name() const noexcept { return has_repeated_name_; }
 
   /// Returns the name of the most recent unknown top-level property.
   [[nodiscard]] std::string_view unknown_type() const noexcept { return unknown_type_; }
@@ -214,6 +216,7 @@ class PropertyLoader {
     if (std::exchange(state_.property().is_reserved_block, false)) {
       ReservedBlockCheck(state_, reporter_).run();
     } else {
+      has_repeated_name_ = true;
       BodyCheck(state_, reporter_).check_repeated_argument(earlier);
     }
   }
@@ -274,6 +277,7 @@ class PropertyLoader {
   std::string unknown_type_{};
   ForeignDocument foreign_{};
   bool has_paths_ = false;
+  bool has_repeated_name_ = false;
 };
 
 }  // namespace tfpp::detail

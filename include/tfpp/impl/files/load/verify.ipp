@@ -28,7 +28,7 @@ TFPP_INLINE Verification verify(const Document& document, const WriteOptions& op
   write_options.override_file = true;
   Loaded loaded =
       detail::load_json(to_json(document, write_options), load_options, options.schemas);
-  Difference differences = diff(document, *loaded, {.schemas = options.schemas});
+  Difference differences = diff(document, loaded.partial(), {.schemas = options.schemas});
   return {std::move(loaded).diagnostics(), std::move(differences)};
 }
 

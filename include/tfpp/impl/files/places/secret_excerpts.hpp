@@ -57,10 +57,10 @@ inline Diagnostics without_secret_excerpts(const Diagnostics& diagnostics,
     const Loaded loaded = load(source, {.name = file});
     const ExcerptScreen screen(source, file_syntax(file) == Syntax::native);
     SecretIndex index;
-    index.add(*loaded);
+    index.add(loaded.partial());
     const SecretNodes secret = index.nodes();
     std::optional<DocumentPlaces> places;
-    if (loaded) places.emplace(*loaded);
+    if (loaded) places.emplace(loaded.partial());
     for (Diagnostic* each : in_file) {
       const std::size_t begin = (std::min)(each->snippet_offset, source.size());
       const bool is_current = std::string_view(source).substr(begin).starts_with(each->snippet);
@@ -68,10 +68,11 @@ inline Diagnostics without_secret_excerpts(const Diagnostics& diagnostics,
       const bool has_unknown_default = (!is_current || FileName(file).is_override()) &&
                                        each->snippet.find("default") != std::string::npos;
       // A file for -var-file may have any name.
-      const bool is_unsure = has_unknown_default || FileName(file).suffixes == nullptr;
-      screen_excerpt(*each, is_unsure || (is_current &&
-                                          (places ? quotes_secret(*each, *loaded, *places, secret)
-                                                  : screen.hides(*each))));
+      const bool is_unsure = has_unknown_default || FileName::in_any_case(file).suffixes == nullptr;
+      screen_excerpt(*each,
+                     is_unsure || (is_current &&
+                                   (places ? quotes_secret(*each, loaded.partial(), *places, secret)
+                                           : screen.hides(*each))));
     }
   }
   Diagnostics out;

@@ -45,7 +45,7 @@ TFPP_INLINE std::string source_map_text(const Document& document, const std::str
   std::string out = joined(
       {"{\n  \"version\": 1,\n  \"fingerprint\": \"", fingerprint(text), "\",\n  \"ranges\": ["});
   const Loaded loaded = load(std::move(text), {.name = path, .kind = document.kind()});
-  const BuiltRanges ranges(document, *loaded);
+  const BuiltRanges ranges(document, loaded.partial());
   const std::string directory = common_directory(ranges.all());
   std::string_view separator = "\n    ";
   for (const BuiltRange& range : ranges.all()) {
@@ -78,8 +78,9 @@ inline JsonValue current_source_map(const std::string& path) {
   Diagnostics ignored;
   const JsonValue map = load_json_object(map_path, ignored);
   int error = 0;
-  return map && string_in(map, "fingerprint") == fingerprint(read_file(path, error)) ? map
-                                                                                     : JsonValue();
+  return map.exists() && string_in(map, "fingerprint") == fingerprint(read_file(path, error))
+             ? map
+             : JsonValue();
 }
 
 /// Adds what a source map knows to the diagnostics of its file, which are keyed by offset.

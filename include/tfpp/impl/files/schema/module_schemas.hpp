@@ -37,7 +37,7 @@ void for_each_version_constraint(const Document& document, const F& f) {
     if (is_version_constraint(text_in(value))) f(name, value);
   };
   for_each_requirement(document, [&](std::string_view name, const ValueReader& entry) {
-    offer(name, entry["version"] ? entry["version"] : entry);
+    offer(name, if_literal(entry)["version"].exists() ? if_literal(entry)["version"] : entry);
   });
   for (const BlockView& provider : document.blocks(grammar::provider_block.name))
     offer(provider.label(0), provider.get("version"));

@@ -25,7 +25,8 @@ TFPP_INLINE ModuleSchemas::ModuleSchemas(const Document& module, const Schemas* 
   if (schemas != nullptr) add_implied_names(schemas_.emplace(*schemas));
   providers_[std::string(built_in_provider)] = &built_in_;
   for_each_requirement(module, [&](std::string_view name, const ValueReader& entry) {
-    if (entry["source"]) providers_[std::string(name)] = provider_at(text_in(entry["source"]));
+    if (if_literal(entry)["source"].exists())
+      providers_[std::string(name)] = provider_at(text_in(if_literal(entry)["source"]));
   });
   for_each_version_constraint(module, [&](std::string_view name, const ValueReader& constraint) {
     if (versions == Versions::enforced && rules_out(name, text_in(constraint)) &&

@@ -81,7 +81,7 @@ inline LoadedSchemas load_schema_directory(const std::string& directory) {
       return schema_failure(rules::unreadable_file,
                             "This is not a regular file. Move it out of the directory.", path);
     const LoadedSchemas loaded = load_schema_file(path, path.ends_with(packed_schemas_suffix));
-    schemas.add(*loaded);
+    schemas.add(loaded.partial());
     diagnostics.add(loaded.diagnostics());
   }
   return {std::move(schemas), std::move(diagnostics)};

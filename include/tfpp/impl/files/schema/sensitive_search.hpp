@@ -72,8 +72,8 @@ class SensitiveSearch {
   void in_value(const ValueReader& value, SchemaItem item) const {
     if (is_secret(item) || (value.is_expr() && holds_secret(item))) return found_(value);
     if (item.items().empty()) return;
-    for (const ValueReader element : value) in_value(element, item);
-    for (const ObjectMember& member : value.members()) {
+    for (const ValueReader element : if_literal(value)) in_value(element, item);
+    for (const ObjectMember& member : if_literal(value).members()) {
       // The key of a map may be any name.
       const bool is_entry =
           item.nesting() == NestingMode::map &&

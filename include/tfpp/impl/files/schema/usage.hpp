@@ -152,7 +152,7 @@ class SchemaUsage {
   static bool affects(const BlockView& body, Path path, const SchemaChange& change,
                       SchemaItem after) {
     const ValueReader value = body.get(path[0]);
-    const bool has_value = value && !value.is_null();
+    const bool has_value = value.exists() && !value.is_null();
     std::vector<BlockView> nested = body.blocks(path[0]);
     const bool is_generated = add_generated(body, path[0], nested);
     if (path.size() > 1) {
@@ -163,7 +163,7 @@ class SchemaUsage {
         return affects(each, path.subspan(1), change, after);
       });
     }
-    const bool is_set = value || !nested.empty();
+    const bool is_set = value.exists() || !nested.empty();
     switch (change.aspect) {
       case Aspect::added:
       case Aspect::required:

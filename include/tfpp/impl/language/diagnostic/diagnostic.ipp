@@ -88,6 +88,13 @@ TFPP_INLINE Diagnostic diagnostic_for_path(const Finding& finding, std::string p
   return diagnostic;
 }
 
+TFPP_INLINE void reject_errors(const Diagnostics& diagnostics) {
+  if (!diagnostics.has_errors()) return;
+  std::string message = diagnostics.text();
+  message.pop_back();
+  throw Error(message);
+}
+
 TFPP_INLINE std::string text_of(const SourcePosition& position) {
   return std::to_string(position.line) + ':' + std::to_string(position.column) + " (byte " +
          std::to_string(position.offset) + ')';
@@ -223,21 +230,23 @@ TFPP_INLINE std::string Diagnostics::text() const {
   return out;
 }
 
-TFPP_INLINE std::string Diagnostics::json() const {
+TFPP_INLINE std::string Diagnostics::json() const { return detail::json_of(*this, !has_errors()); }
+
+TFPP_INLINE std::string detail::json_of(const Diagnostics& diagnostics, bool is_valid) {
   detail::JsonReport report;
   report.begin_object();
   report.member("format_version", "1.0");
-  report.member("valid", !has_errors());
-  report.member("error_count", error_count());
-  report.member("warning_count", warning_count());
+  report.member("valid", is_valid);
+  report.member("error_count", diagnostics.error_count());
+  report.member("warning_count", diagnostics.warning_count());
   report.key("diagnostics");
   report.begin_array();
-  for (const Diagnostic& diagnostic : list_) detail::append_json(report, diagnostic);
+  for (const Diagnostic& diagnostic : diagnostics) detail::append_json(report, diagnostic);
   report.end_array();
-  if (!notes_.empty()) {
+  if (!diagnostics.notes().empty()) {
     report.key("notes");
     report.begin_array();
-    for (const Diagnostic& note : notes_) detail::append_json(report, note);
+    for (const Diagnostic& note : diagnostics.notes()) detail::append_json(report, note);
     report.end_array();
   }
   report.end_object();

@@ -99,7 +99,8 @@ class ArgumentPath {
       position_ = position_[step.name];
       is_attribute_ = position_.is_attribute_today() && !position_.is_implied();
     }
-    selected_ = node_of(step.is_index ? outer[step.index] : outer[step.name]);
+    selected_ =
+        node_of(step.is_index ? if_literal(outer)[step.index] : if_literal(outer)[step.name]);
     steps_.push_back(step);
   }
 

@@ -44,6 +44,20 @@ inline std::string data_source_suffix(const BlockAddress& address) {
   return data_source_suffix(address.labels[0], address.labels[1]);
 }
 
+/// Returns the part of the address `local` that names the data source at `address`, or an empty
+/// string. A `Scope` puts its prefix before both names, but not into that part.
+inline std::string suffix_in(std::string_view local, const BlockAddress& address) {
+  if (data_source_suffix(address).empty()) return {};
+  const std::string_view name = address.labels[1];
+  const std::string_view own = local.substr(local.find('.') + 1);
+  for (std::size_t prefix = 0; own.starts_with(name.substr(0, prefix));) {
+    std::string suffix = data_source_suffix(address.labels[0], name.substr(prefix));
+    if (own.find(suffix) != std::string_view::npos) return suffix;
+    if ((prefix = name.find('_', prefix) + 1) == 0) break;
+  }
+  return {};
+}
+
 /// Finds the added local values of one document.
 class DataSourceLocals {
  public:
@@ -57,12 +71,12 @@ class DataSourceLocals {
     return found;
   }
 
-  /// Returns the added local values that `block` refers to and that have `suffix` in their name.
-  [[nodiscard]] AddressTexts named_after(BlockRef block, const std::string& suffix) const {
-    if (suffix.empty()) return {};
+  /// Returns the added local values that `block` refers to and that are named after `address`.
+  [[nodiscard]] AddressTexts named_after(BlockRef block, const BlockAddress& address) const {
+    if (data_source_suffix(address).empty()) return {};
     AddressTexts found = used_by(block);
-    std::erase_if(
-        found, [&](const std::string& local) { return local.find(suffix) == std::string::npos; });
+    std::erase_if(found,
+                  [&](const std::string& local) { return suffix_in(local, address).empty(); });
     return found;
   }
 
@@ -154,12 +168,12 @@ class DataSourceLocals {
 inline std::map<std::string, std::string> locals_to_rename(Document& document,
                                                            const BlockAddress& from,
                                                            const BlockAddress& to) {
-  const std::string old_suffix = data_source_suffix(from);
   const std::uint32_t entry = BlockFinder(document).find(to);
   std::map<std::string, std::string> addresses;
   if (entry == BlockTree::none) return addresses;
   for (const std::string& old_address :
-       DataSourceLocals(document).named_after(block_of(document, entry), old_suffix)) {
+       DataSourceLocals(document).named_after(block_of(document, entry), from)) {
+    const std::string old_suffix = suffix_in(old_address, from);
     std::string address = old_address;
     address.replace(address.rfind(old_suffix), old_suffix.size(), data_source_suffix(to));
     if (!document.find(address)) addresses.emplace(old_address, address);

@@ -69,9 +69,10 @@ inline Value member_over(const Expr& base, const ObjectMember& member) {
 inline Object merged_members(const ValueReader& before, const ValueReader& added,
                              const Expr* base) {
   Object merged = before.is_object() ? Object(before) : Object();
-  for (const ObjectMember& member : added.members()) {
+  for (const ObjectMember& member : if_literal(added).members()) {
     const std::optional<std::string_view> name = constant_name(member);
-    if (const ObjectMember own = name ? find_member(before, *name) : ObjectMember(); own.key) {
+    if (const ObjectMember own = name ? find_member(before, *name) : ObjectMember();
+        own.key.exists()) {
       set_member(merged, node_of(member.key).is_filled_content() ? member : own,
                  deep_merge(own.value, member.value));
     } else {
@@ -87,7 +88,7 @@ inline Object merged_members(const ValueReader& before, const ValueReader& added
 inline bool needs_name(const Expr& base, const ValueReader& added) {
   constexpr std::size_t longest_repeated = 200;
   if (base.view().text.size() <= longest_repeated) return false;
-  for (const ObjectMember& member : added.members())
+  for (const ObjectMember& member : if_literal(added).members())
     if (member.value.is_object()) return true;
   return false;
 }
@@ -136,7 +137,7 @@ inline Value with_suspects_of(const Value& merged, const ValueReader& before,
 inline Expr merge_expression(const ValueReader& before, const Expr& added, const Expr& source) {
   Object nested;
   bool has_nested = false;
-  for (const ObjectMember& member : before.members()) {
+  for (const ObjectMember& member : if_literal(before).members()) {
     if (!member.value.is_object()) continue;
     const Expr own = member_of(source, member);
     set_member(nested, member, merge_expression(member.value, fn::try_(own, Object()), own));

@@ -96,6 +96,16 @@ inline Locals single_local(const Document& document, std::string_view address) {
   return typed_block<Locals>(with_items(Access::store(document.at(address)), is_wanted));
 }
 
+/// Throws `Error` if `to` gives another value to a local value that the block at `address` reads.
+inline void require_same_value(const std::string& local, const Document& from,
+                               std::string_view address, const Document& to) {
+  const std::string name = *BlockAddress::parse(local).local;
+  if (!to.find(local) || to.local(name).to_value() == from.local(name).to_value()) return;
+  fail({"cannot move ", address, ": it reads ", local,
+        ", which has another value in the receiving document, at ",
+        block_place(node_of(to.at(local))), "; rename one of the two local values first"});
+}
+
 /// Returns false if the block has been erased before its turn.
 inline bool edit_by_serial(Document& document, const Watch& watch, std::size_t serial,
                            BlockEdit edit) {
@@ -221,8 +231,7 @@ TFPP_INLINE void erase_at(Document& document, std::string_view address) {
   DocumentAccess::check_changeable(document);
   const BlockRef block = block_of(document, DocumentEditor(document).entry_at(address));
   const BlockAddress erased = BlockAddress::parse(address);
-  const AddressTexts released =
-      DataSourceLocals(document).named_after(block, data_source_suffix(erased));
+  const AddressTexts released = DataSourceLocals(document).named_after(block, erased);
   const AddressTexts resources{erased.text()};
   erase_only(document, address);
   erase_added_locals(document, resources, released);
@@ -302,6 +311,7 @@ TFPP_INLINE void move_block(Document& from, std::string_view address, Document& 
     to.add(detail::single_local(from, address));
   } else {
     locals = added.used_by(detail::node_of(block));
+    for (const std::string& local : locals) detail::require_same_value(local, from, address, to);
     to.add(block.copy<Block>());
     const std::uint32_t entry = detail::DocumentEditor(from).entry_at(address);
     if (detail::Checkpoint::is_edited(to))

@@ -27,7 +27,7 @@ inline std::optional<std::string_view> constant_name(const ObjectMember& member)
 /// the key and the value are absent.
 inline ObjectMember find_member(const ValueReader& object, std::string_view name) {
   if (!object.is_object()) return {};
-  for (const ObjectMember& member : object.members())
+  for (const ObjectMember& member : if_literal(object).members())
     if (constant_name(member) == name) return member;
   return {};
 }
@@ -90,7 +90,7 @@ inline Value with_mark(Object object) {
   if (members.empty()) return from_native(text::ShortText("{}"), Precedence::primary);
   // Any other key already rules out blocks.
   if (const std::string first((*members.members().begin()).name);
-      text::is_identifier(first) && find_member(members, first).key)
+      text::is_identifier(first) && find_member(members, first).key.exists())
     set_mark(object, first, true);
   return object;
 }

@@ -182,7 +182,7 @@ class PathSetter {
     }
     const std::size_t depth = steps.size();
     std::size_t position = 0;
-    for (const ObjectMember& member : value.members()) {
+    for (const ObjectMember& member : if_literal(value).members()) {
       if (StepScanner inner = rest; inner.take_name(member.name)) {
         steps.push_back({std::string(member.name)});
         if (node_of(find_member(value, member.name).key) != node_of(member.key))
@@ -199,13 +199,15 @@ class PathSetter {
   static bool passes_comment(ValueReader value, const std::vector<PathStep>& steps) {
     for (const PathStep& step : steps)
       if (step.name == comment_property || step.may_be_index) return false;
-    for (std::size_t i = 1; i < steps.size() && value; ++i) {
+    for (std::size_t i = 1; i < steps.size() && value.exists(); ++i) {
       // `edit_blocks` would rearrange these, and so change the paths of other values.
-      if (steps[i].is_position || value["dynamic"] || value[0].is_list() ||
+      if (steps[i].is_position || if_literal(value)["dynamic"].exists() ||
+          if_literal(value)[0].is_list() ||
           likeness_of(node_of(value)) == BlockLikeness::impossible)
         return false;
-      if (value[comment_property]) return text::is_identifier(steps[i].name);
-      value = steps[i].is_index ? value[steps[i].index] : value[steps[i].name];
+      if (if_literal(value)[comment_property].exists()) return text::is_identifier(steps[i].name);
+      value =
+          steps[i].is_index ? if_literal(value)[steps[i].index] : if_literal(value)[steps[i].name];
     }
     return false;
   }

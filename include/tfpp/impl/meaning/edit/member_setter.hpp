@@ -28,12 +28,12 @@ class MemberSetter {
 
   /// Returns the part of the argument's `value` that the path selects. It is absent if it is new.
   [[nodiscard]] ValueReader selected_in(ValueReader value) const {
-    for (std::size_t depth = 1; depth < steps_.size() && value; ++depth) {
+    for (std::size_t depth = 1; depth < steps_.size() && value.exists(); ++depth) {
       const PathStep& step = steps_[depth];
       if (step.is_position) {
         value = value.members()[step.index].value;
       } else {
-        value = step.is_index ? value[step.index] : find_member(value, step.name).value;
+        value = step.is_index ? if_literal(value)[step.index] : find_member(value, step.name).value;
       }
     }
     return value;
@@ -56,7 +56,7 @@ class MemberSetter {
     const ObjectMember member = find_member(before, name);
     if (is_last(depth)) {
       set_named(object, name, value_);
-    } else if (member.value || !value_.is_absent()) {
+    } else if (member.value.exists() || !value_.is_absent()) {
       set_named(object, name, apply(member.value, depth + 1));
     }
     const bool loses_mark = member.key.is_expr() && is_last(depth) && value_.is_absent();
@@ -117,7 +117,7 @@ class MemberSetter {
   /// An object with only names as keys may be a single block, which `disk.0.size` means to enter.
   [[nodiscard]] bool takes_number_as_key(const ValueReader& before, std::size_t depth) const {
     if (is_marked_empty(before)) return true;
-    for (const ObjectMember& member : before.members())
+    for (const ObjectMember& member : if_literal(before).members())
       if (!text::is_identifier(member.name) && member.name != comment_property) return true;
     return before.is_object() && (before.empty() || is_last(depth));
   }
@@ -128,7 +128,7 @@ class MemberSetter {
 
   [[noreturn]] void fail_kind(std::string_view expected, const ValueReader& found) const {
     fail({"cannot set ", path_, ": expected ", expected, " along the path, but found ",
-          found ? name_of(found.kind()) : "nothing"});
+          found.exists() ? name_of(found.kind()) : "nothing"});
   }
 
   std::string_view path_;

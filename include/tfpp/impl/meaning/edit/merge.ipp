@@ -93,7 +93,7 @@ class Merger {
       return Access::store(earlier) == Access::store(later);
     for (const ArgumentView& argument : later.arguments()) {
       const ValueReader other = earlier.get(argument.name);
-      if (!other || !(other.to_value() == argument.value.to_value())) return false;
+      if (!other.exists() || !(other.to_value() == argument.value.to_value())) return false;
     }
     for (const BlockView& nested : later.blocks()) {
       const BlockView other = earlier.block(nested.type());

@@ -134,7 +134,7 @@ class Overrider {
     bool first = true;
     for (const BlockView& block : override.blocks(grammar::terraform_block.name)) {
       const ValueReader version = block.get("required_version");
-      if (!version) continue;
+      if (!version.exists()) continue;
       const Stored value{node_of(version)};
       if (std::exchange(first, false)) {
         const std::uint32_t kept = terraform_with("required_version");
@@ -199,7 +199,7 @@ class Overrider {
     const std::vector<std::uint32_t> all = terraform_blocks();
     for (const std::uint32_t entry : all) {
       const BlockView block(editor_.block(entry));
-      if (block.get(name) || block.block(name)) return entry;
+      if (block.get(name).exists() || block.block(name)) return entry;
     }
     if (!all.empty()) return all.front();
     add(new_terraform(std::source_location::current()));

@@ -136,12 +136,12 @@ TFPP_INLINE void OverriddenBody::apply_lifecycle(const BlockView& over) {
   }
   std::vector<ArgumentView> changes;
   const ValueReader before = body_.view().block("lifecycle").get("ignore_changes");
-  const bool ignores_all = before && before.kind() == ValueKind::text;
+  const bool ignores_all = before.exists() && before.kind() == ValueKind::text;
   for (const ArgumentView& argument : over.arguments()) {
     const OverrideEffect effect = argument_override(over.row(), argument.name).effect;
     if (effect == OverrideEffect::ignored) continue;
     const bool no_change = effect == OverrideEffect::replaces_unless_empty &&
-                           (ignores_all || argument.value.begin() == argument.value.end()) &&
+                           (ignores_all || node_of(argument.value).elements().empty()) &&
                            argument.value.kind() == ValueKind::list;
     if (!no_change) changes.push_back(argument);
   }

@@ -58,7 +58,7 @@ class Renamer {
     DocumentEditor editor(document_);
     if (!is_declared_elsewhere()) entry_ = editor.entry_at(from_text_);
     check();
-    const bool adds_move = options_.moved && from_.text() != to_.text();
+    const bool adds_move = is_moved_ && from_.text() != to_.text();
     const std::string successor = adds_move ? earlier_successor() : std::string();
     reference_ = from_.reference();
     const auto replace = [this](std::string_view text, TextRole role,
@@ -99,7 +99,7 @@ class Renamer {
           {"the module under test declares it, and a test file also names it in other ways; "
            "change the run blocks with edit<Run>"});
     if (from_.type == grammar::run_block.name || !from_.reference()) return false;
-    if (options_.moved)
+    if (is_moved_)
       reject(
           {"a test file cannot hold a moved block; set RenameOptions::moved only for the module"});
     return true;
@@ -148,9 +148,14 @@ class Renamer {
     if (existing != BlockTree::none && from_text_ != to_text_) {
       reject({"that name is already used by the block at ", block_place(finder.block(existing))});
     }
-    if (options_.moved && from_.type != grammar::resource_block.name &&
-        from_.type != grammar::module_block.name)
+    const bool has_objects =
+        from_.type == grammar::resource_block.name || from_.type == grammar::module_block.name;
+    if (is_moved_ && !has_objects)
       reject({"moved blocks apply to resources and modules only; do not set RenameOptions::moved"});
+    if (has_objects && !options_.moved.has_value() && from_.text() != to_.text())
+      reject(
+          {"Terraform would destroy what is deployed at the old address. Pass {.moved = true} "
+           "to keep it with a moved block, or {.moved = false} if nothing is deployed there"});
   }
 
   /// Returns the address that an existing `moved` block maps the new name to, if any.
@@ -188,7 +193,7 @@ class Renamer {
 
   /// Returns whether the old name occurs in the block's bytes. This avoids parsing most blocks.
   [[nodiscard]] bool may_mention(BlockRef block) const {
-    if (options_.moved && block.row() == grammar::moved_block) return false;
+    if (is_moved_ && block.row() == grammar::moved_block) return false;
     if (entry_ == BlockTree::none && tests_other_module(block)) return false;
     return block.may_hold_text(last_name(from_));
   }
@@ -231,6 +236,7 @@ class Renamer {
   BlockAddress to_;
   std::vector<std::string_view> new_labels_;
   const RenameOptions& options_;
+  bool is_moved_ = options_.moved.value_or(false);
   /// The block to rename, or `none` if only references change.
   std::uint32_t entry_ = BlockTree::none;
   std::optional<Address> reference_{};

@@ -33,12 +33,13 @@ inline bool declare_providers(Document& document, const Body& missing,
       has_home ? BlockView(editor.block(home)).copy<Terraform>() : Terraform(where);
 
   bool has_changed = false;
-  if (const ValueReader built_in = missing.get(detail::built_in_provider)) {
-    settings.required_provider(detail::built_in_provider, {built_in["source"].as_string()}, where);
+  if (const ValueReader built_in = missing.get(detail::built_in_provider); built_in.exists()) {
+    settings.required_provider(detail::built_in_provider,
+                               {if_literal(built_in)["source"].as_string()}, where);
     has_changed = true;
   }
   for (const KnownProvider& provider : known) {
-    if (!missing.get(provider.local_name)) continue;
+    if (!missing.get(provider.local_name).exists()) continue;
     settings.required_provider(provider.local_name, {provider.source, provider.version}, where);
     has_changed = true;
   }

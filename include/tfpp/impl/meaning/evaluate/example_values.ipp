@@ -50,13 +50,14 @@ TFPP_INLINE VariableValues example_values(const Document& document) {
   for (const BlockView& variable : document.variables()) {
     const std::string name(variable.label(0));
     const ValueReader type = variable.get("type");
-    if (const ValueReader value = variable.get("default")) {
+    if (const ValueReader value = variable.get("default"); value.exists()) {
       out.set(name, Literal(value.as<Value>()));
     } else {
-      out.set(name, detail::empty_value(type ? detail::TypeConstraint(type.as_type()).type()
-                                             : EvaluatedType()));
+      out.set(name,
+              detail::empty_value(type.exists() ? detail::TypeConstraint(type.as_type()).type()
+                                                : EvaluatedType()));
     }
-    if (const ValueReader description = variable.get("description"))
+    if (const ValueReader description = variable.get("description"); description.exists())
       out.comment(detail::joined({name, ": ", description.as_string()}));
   }
   return out;

@@ -85,7 +85,7 @@ class ValueEvaluator {
   EvaluatedValue list(const ValueReader& reader, std::size_t depth) {
     std::vector<EvaluatedValue> elements;
     std::size_t index = 0;
-    for (const ValueReader element : reader) {
+    for (const ValueReader element : if_literal(reader)) {
       const std::size_t size = path_.size();
       path_.append("[").append(std::to_string(index++)).append("]");
       elements.push_back(evaluated(element, depth + 1));
@@ -98,7 +98,7 @@ class ValueEvaluator {
     std::vector<EvaluatedValue::Member> members;
     std::map<std::string, ValueReader, std::less<>> keys;
     bool is_known = true;
-    for (const ObjectMember& member : reader.members()) {
+    for (const ObjectMember& member : if_literal(reader).members()) {
       const std::size_t size = path_.size();
       append_name(member.name);
       const EvaluatedValue key = text(member.key, true);

@@ -63,7 +63,7 @@ class FilledProviders {
       return joined({to_native(variable.given), text.substr(read_address(reference).end)});
     if (!has_key) return "";
     const ValueReader selected = part_of(variable.given, evaluated(*(*step).begin(), text));
-    return selected && selected.is_expr() ? to_native(selected) : "";
+    return selected.exists() && selected.is_expr() ? to_native(selected) : "";
   }
 
   EvaluatedValue evaluated(const SyntaxNode& node, std::string_view text) {

@@ -182,7 +182,7 @@ class FilledVariables final : public EvaluationHooks {
     const auto found = locals_.find(address.name);
     if (address.kind != AddressKind::local || found == locals_.end()) return {};
     Local& local = found->second;
-    if (local.source && depth_ < max_local_depth) {
+    if (local.source.exists() && depth_ < max_local_depth) {
       const std::size_t before = reads_;
       ++depth_;
       local.value = evaluate_value(std::exchange(local.source, {}), *this).value;
@@ -230,7 +230,7 @@ class FilledVariables final : public EvaluationHooks {
     const BlockView& block = declaration(name);
     FilledVariable& variable = filled_[name];
     variable = {block, value};
-    if (const ValueReader type = block.get("type"))
+    if (const ValueReader type = block.get("type"); type.exists())
       variable.constraint = TypeConstraint(type.as_type());
     in_order_.push_back(&variable);
     return variable;
@@ -239,12 +239,13 @@ class FilledVariables final : public EvaluationHooks {
   /// Returns the type that says where a variable takes strings or bools. Without a declared type, a
   /// default such as `true` or `"1.29"` says so, unless the number has that text anyway.
   static EvaluatedType type_for_scalars(const FilledVariable& variable) {
-    if (!variable.declaration.get("type") && node_of(variable.declaration.get("default")) &&
+    if (!variable.declaration.get("type").exists() &&
+        node_of(variable.declaration.get("default")) &&
         node_of(variable.declaration.get("default")).tag() == Tag::boolean)
       return EvaluatedType::boolean();
     const bool has_string_default = variable.declaration.get("default").is_string();
     const std::string_view spelling = node_of(variable.given).yaml_spelling();
-    if (variable.declaration.get("type") || !has_string_default ||
+    if (variable.declaration.get("type").exists() || !has_string_default ||
         node_of(variable.given).yaml_note() != YamlNote::may_be_string)
       return variable.constraint.type();
     EvaluationHooks nothing;
@@ -315,7 +316,7 @@ class FilledVariables final : public EvaluationHooks {
     if (may_refer_to_anything(node_of(variable.given)))
       variable.uses = references(variable.given.as_expr());
     if (block.get("nullable").value_or(true)) return;
-    if (const ValueReader value = block.get("default"))
+    if (const ValueReader value = block.get("default"); value.exists())
       variable.fallback = converted(variable, value);
     if (!variable.value.is_null()) return;
     if (!variable.fallback)

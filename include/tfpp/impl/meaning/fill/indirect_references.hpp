@@ -54,7 +54,7 @@ class IndirectReferences {
       if (place_of(at.value).role() == grammar::Role::dependencies) note_dependencies(at);
     });
     EvaluationHooks nothing;
-    if (const ValueReader repetition = repetition_of(block_))
+    if (const ValueReader repetition = repetition_of(block_); repetition.exists())
       has_instances_ = instances_for(evaluate_value(repetition, nothing).value) == Instances::some;
     if (const BlockRef lifecycle = block_.items().block("lifecycle"))
       has_instances_ = has_instances_ && !lifecycle.items().argument("enabled");

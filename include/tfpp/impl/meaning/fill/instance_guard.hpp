@@ -119,12 +119,12 @@ class InstanceGuard {
         block_(block),
         repetition_(repetition_of(block)),
         instances_(instances) {
-    if (repetition_ && instances == Instances::none) note_switches();
+    if (repetition_.exists() && instances == Instances::none) note_switches();
   }
 
   /// Returns whether the block may lack instances, and a guard can stand at `place`.
   [[nodiscard]] bool covers(const ValuePlace& place) const {
-    if (!repetition_ || instances_ == Instances::some) return false;
+    if (!repetition_.exists() || instances_ == Instances::some) return false;
     const bool is_repetition = place.block == block_ && place.name == place_of(repetition_).name;
     return !is_repetition && place.reading == grammar::Reading::expression;
   }

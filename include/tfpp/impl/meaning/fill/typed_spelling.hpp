@@ -28,7 +28,7 @@ class TypedSpelling {
   [[nodiscard]] Value of(const ValueReader& given, bool is_exact) const {
     if (given.is_null()) return of_null(is_exact);
     bool is_computed = given.is_expr();
-    for (const ObjectMember& member : given.members())
+    for (const ObjectMember& member : if_literal(given).members())
       is_computed = is_computed || !constant_name(member);
     if (is_computed) return of_expression(given.as_expr());
     if (type_.is_dynamic() || (given.is_string() && type_.is(EvaluatedKind::string)))
@@ -38,7 +38,8 @@ class TypedSpelling {
       const EvaluatedValue value = convert(evaluate_value(given, nothing).value, type_).value;
       return value.is_known() ? untyped(value) : cast(given);
     }
-    if (is_exact && given.empty() && type_.is_collection() && !type_.element().is_dynamic())
+    if (is_exact && if_literal(given).empty() && type_.is_collection() &&
+        !type_.element().is_dynamic())
       return like_sample(given);
     const bool needs_type = is_exact || type_.is(EvaluatedKind::set);
     const Parts parts = parts_of(given, needs_type);
@@ -147,10 +148,10 @@ class TypedSpelling {
 
   [[nodiscard]] Parts parts_of(const ValueReader& given, bool is_exact) const {
     Parts parts{given.is_list()};
-    for (const ValueReader element : given)
+    for (const ValueReader element : if_literal(given))
       parts.named.emplace_back("", part(parts.named.size()).of(element, is_exact));
     std::vector<bool> is_given(part_count());
-    for (const ObjectMember& member : given.members()) {
+    for (const ObjectMember& member : if_literal(given).members()) {
       const std::string name(constant_name(member).value_or(""));
       const std::size_t i = find_part(name);
       if (i == part_count()) continue;

@@ -107,7 +107,7 @@ inline bool spells_secret_kind(std::string_view text) {
 }
 
 inline bool spells_secret_kind(const ValueReader& value) {
-  return value && (node_of(value).is_text() || node_of(value).is_expression()) &&
+  return value.exists() && (node_of(value).is_text() || node_of(value).is_expression()) &&
          spells_secret_kind(node_of(value).text());
 }
 
@@ -120,7 +120,8 @@ inline bool spells_secret_with_data(std::string_view text) {
 }
 
 inline bool is_text_among(const ValueReader& value, std::string_view words) {
-  return value && node_of(value).is_text() && grammar::has_word(words, node_of(value).text());
+  return value.exists() && node_of(value).is_text() &&
+         grammar::has_word(words, node_of(value).text());
 }
 
 /// Returns the names of a block's arguments that its schema would probably call sensitive, with

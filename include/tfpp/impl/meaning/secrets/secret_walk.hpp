@@ -230,8 +230,9 @@ class SecretWalk {
       if (block.label(0).find("sensitive") != std::string_view::npos)
         graph_.mark(expressions_.files());
     }
-    define(block.address(), expressions_.wrap(block.get("for_each") ? Role::member : Role::element,
-                                              self, {SecretGraph::any_key}));
+    define(block.address(),
+           expressions_.wrap(block.get("for_each").exists() ? Role::member : Role::element, self,
+                             {SecretGraph::any_key}));
   }
 
   /// Adds a variable or an output.
@@ -243,16 +244,17 @@ class SecretWalk {
     if (is_output)
       graph_.link(expressions_.outputs(), Role::member, name, {std::string(block.label(0))});
     const auto may_be_true = [](const ValueReader& flag) {
-      return flag && !flag.is_null() && flag.try_as<bool>() != false &&
+      return flag.exists() && !flag.is_null() && flag.try_as<bool>() != false &&
              flag.try_as<std::string>() != "false";
     };
     const bool is_flagged =
         may_be_true(block.get("sensitive")) || may_be_true(block.get("ephemeral"));
     if (is_flagged || names_credential(block.label(0))) expressions_.mark(name, context_);
-    if (is_flagged && block.get("default")) add_candidate(node_of(block.get("default")), name);
+    if (is_flagged && block.get("default").exists())
+      add_candidate(node_of(block.get("default")), name);
     // A type may have defaults too, as in `object({ pin = optional(string, "1234") })`.
     if (const ValueReader type = block.get("type");
-        type && (node_of(type).is_text() || node_of(type).is_expression())) {
+        type.exists() && (node_of(type).is_text() || node_of(type).is_expression())) {
       const Part defaults = add_parsed(node_of(type), parse_expression(node_of(type).text()));
       if (graph_.is_secret(name)) graph_.mark(defaults);
     }
@@ -278,7 +280,7 @@ class SecretWalk {
                                 .stores_secret = stores_secret_};
     std::vector<NodeRef> comments = std::exchange(comments_in_values_, {});
     const bool repeats =
-        body.get("for_each") && grammar::find_argument(body.row(), "for_each") != nullptr;
+        body.get("for_each").exists() && grammar::find_argument(body.row(), "for_each") != nullptr;
     if (repeats) bind(iterator, body.get("for_each"));
     const bool is_call = body.row() == grammar::module_block;
     // Terraform rejects the source "..", but its author meant "../", so hide those inputs too.
@@ -324,17 +326,17 @@ class SecretWalk {
   }
 
   static std::string_view text_of(const ValueReader& value) noexcept {
-    return value && node_of(value).is_text() ? node_of(value).text() : std::string_view();
+    return value.exists() && node_of(value).is_text() ? node_of(value).text() : std::string_view();
   }
 
   /// @param member Returns a member of an object or a block by its name.
   template <class Member>
   [[nodiscard]] bool is_credential_pair(const Member& member) const {
-    if (!member("value") && !member("Value")) return false;
+    if (!member("value").exists() && !member("Value").exists()) return false;
     for (const std::string_view label : pair_labels) {
       // The source of a template ends as its result does.
       const ValueReader name = member(label);
-      if (name &&
+      if (name.exists() &&
           names_credential(node_of(name).is_template() ? node_of(name).text() : text_of(name),
                            context_.scope))
         return true;
@@ -353,7 +355,7 @@ class SecretWalk {
   Part add_compound(std::string_view name, const ValueReader& value) {
     const Part part = graph_.add();
     bool follows_flag = false;
-    for (const ValueReader element : value) {
+    for (const ValueReader element : if_literal(value)) {
       const Part own = add_value(name, element);
       graph_.link(part, Role::element, own);
       if (std::exchange(follows_flag, is_credential_flag(text_of(element), context_.scope)))
@@ -362,7 +364,8 @@ class SecretWalk {
     if (!value.is_object() || value.empty()) return part;
     add_candidate(node_of(value), part);
     // JSON that was loaded without schemas stores a nested `dynamic` block as an object.
-    const bool repeats = value["for_each"] && value[grammar::dynamic_content_block.name];
+    const bool repeats =
+        value["for_each"].exists() && value[grammar::dynamic_content_block.name].exists();
     if (repeats) bind(iterator_of(node_of(value), name), value["for_each"]);
     const SecretExpressions::Holder holder{
         name, is_credential_pair([&](std::string_view label) { return value[label]; }),

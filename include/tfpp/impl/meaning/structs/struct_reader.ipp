@@ -136,9 +136,10 @@ TFPP_INLINE void StructReader::read_struct(const ValueReader& object, const Init
     const std::string_view name = members.names.first[i];
     const ValueReader value = object[name];
     // Terraform too replaces null with the default.
-    if (value.is_null() && (members.defaults[i].is_std_optional ? !value : members.has_default(i)))
+    if (value.is_null() &&
+        (members.defaults[i].is_std_optional ? !value.exists() : members.has_default(i)))
       continue;
-    if (value) {
+    if (value.exists()) {
       within(name, value,
              [&] { readers[i](*this, value, const_cast<void*>(members.addresses[i])); });
     } else {
@@ -193,8 +194,8 @@ TFPP_INLINE ValueReader StructReader::placed(const ValueReader& value) const noe
 
 TFPP_INLINE void StructReader::require(ValueKind kind, const ValueReader& value) const {
   if (value.kind() != kind)
-    fail_at(
-        {"expected ", name_of(kind), ", but found ", value ? name_of(value.kind()) : "nothing"});
+    fail_at({"expected ", name_of(kind), ", but found ",
+             value.exists() ? name_of(value.kind()) : "nothing"});
 }
 
 TFPP_INLINE void StructReader::fail_at(std::initializer_list<std::string_view> problem) const {

@@ -341,8 +341,9 @@ class MockTable {
 
     static bool calls_function(const ValueReader& value) {
       bool is_found = false;
-      for (const ValueReader element : value) is_found = is_found || calls_function(element);
-      for (const ObjectMember& one : value.members())
+      for (const ValueReader element : if_literal(value))
+        is_found = is_found || calls_function(element);
+      for (const ObjectMember& one : if_literal(value).members())
         is_found = is_found || calls_function(one.value);
       if (!value.is_expr()) return is_found;
       with_syntax_of(value, false, [&](const SyntaxTree& tree) {

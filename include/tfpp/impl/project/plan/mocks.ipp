@@ -19,8 +19,8 @@ namespace tfpp {
 namespace detail {
 
 inline std::string configuration_name(const BlockView& provider) {
-  return joined(
-      {provider.label(0), provider.get("alias") ? "." : "", text_in(provider.get("alias"))});
+  return joined({provider.label(0), provider.get("alias").exists() ? "." : "",
+                 text_in(provider.get("alias"))});
 }
 
 /// Adds the mocks in a block of a test or mock file. Returns false if it is of another type.
@@ -29,7 +29,7 @@ inline bool read_mocks(std::vector<Mock>& out, TestSettings& settings, const Blo
                        Mock mock = {.origin = Mock::Origin::file}) {
   using namespace grammar;
   const std::string_view type = block.type();
-  if (const ValueReader during = block.get("override_during")) {
+  if (const ValueReader during = block.get("override_during"); during.exists()) {
     mock.applies_to_plan = text_in(during) != "apply";
     mock.is_timed = true;
   }
@@ -37,15 +37,17 @@ inline bool read_mocks(std::vector<Mock>& out, TestSettings& settings, const Blo
     mock.origin = Mock::Origin::provider;
     mock.provider = configuration_name(block);
     settings.configurations.push_back({mock.provider, true});
-    if (block.get("source")) settings.unread_sources.push_back(mock.provider);
+    if (block.get("source").exists()) settings.unread_sources.push_back(mock.provider);
   } else if (type == run_block.name) {
     mock.origin = Mock::Origin::run;
     settings.only_plans = text_in(block.get("command")) == "plan";
-    for (const ObjectMember& passed : block.get("providers").members())
+    for (const ObjectMember& passed : if_literal(block.get("providers")).members())
       settings.providers.push_back({std::string(passed.name), text_in(passed.value)});
-    if (const ValueReader source = block.block(run_module_block.name).get("source"))
+    if (const ValueReader source = block.block(run_module_block.name).get("source");
+        source.exists())
       settings.choices.push_back({"source", text_in(source)});
-    if (block.block(plan_options_block.name).get("target")) settings.choices.push_back({"target"});
+    if (block.block(plan_options_block.name).get("target").exists())
+      settings.choices.push_back({"target"});
   } else if (type == "variables") {
     for (const ArgumentView& one : block.arguments())
       settings.variables.push_back(
@@ -166,8 +168,10 @@ TFPP_INLINE Mocks& Mocks::add(const Document& file) & TFPP_LIFETIMEBOUND {
       settings_.configurations.push_back({detail::configuration_name(block), false});
     if (block.type() == grammar::variable_block.name) {
       Object declared;
-      if (const ValueReader type = block.get("type")) declared.set("type", detail::text_in(type));
-      if (const ValueReader value = block.get("default")) declared.set("default", value.to_value());
+      if (const ValueReader type = block.get("type"); type.exists())
+        declared.set("type", detail::text_in(type));
+      if (const ValueReader value = block.get("default"); value.exists())
+        declared.set("default", value.to_value());
       settings_.declarations.push_back({std::string(block.label(0)), declared});
     }
     if (block.type() != grammar::run_block.name) detail::read_mocks(all_, settings_, block, outer);

@@ -30,6 +30,7 @@ namespace detail {
 TFPP_INLINE LoadedDirectory as_module(const Document& document, const std::optional<Target>& target,
                                       std::string directory) {
   const Source& source = DocumentAccess::source(document);
+  if (source.lacks_file && document.empty()) return {std::move(directory), document, {}, {}};
   // The plan reports what is missing in a loaded block, with its line.
   const WriteOptions write{.target = target ? target : source.target,
                            .override_file = source.is_loaded};

@@ -115,7 +115,8 @@ class OfflinePlanner {
     if (!block.list.has_any()) {
       plan_.inputs.mocks.excuse(block.site().address());
     } else if (!plan_.inputs.mocks.empty() &&
-               (block.block.get("count") || block.block.get("for_each")) && !block.is_call()) {
+               (block.block.get("count").exists() || block.block.get("for_each").exists()) &&
+               !block.is_call()) {
       plan_.inputs.mocks.note_instances(block.site().address());
     }
     if (block.is_data()) {
@@ -201,7 +202,7 @@ class OfflinePlanner {
           block.site(), part_of(reference));
     };
     if (!block.is_call()) require(block.block.get("provider"));
-    for (const ObjectMember& passed : block.block.get("providers").members())
+    for (const ObjectMember& passed : if_literal(block.block.get("providers")).members())
       if (block.is_call()) require(passed.value);
   }
 
@@ -263,7 +264,7 @@ class OfflinePlanner {
     if (block.schema || !plan_.findings.is_new(type)) return;
     plan_.findings.warn(
         "Unknown resource type",
-        joined({"There is no schema for ", type, block.block.get("provider") ? " in " : "",
+        joined({"There is no schema for ", type, block.block.get("provider").exists() ? " in " : "",
                 text_in(block.block.get("provider")),
                 ", so only the arguments that the configuration sets are known."}),
         block.site(), {});

@@ -48,7 +48,7 @@ class OfflineSession {
           path, {.kind = FileKind::variables, .target = options.target, .syntax = syntax});
       for (const Diagnostic& problem : file.diagnostics()) file_problems_.add(problem);
       for (const ArgumentView& value :
-           DocumentAccess::header(files_.emplace_back(*file)).arguments())
+           DocumentAccess::header(files_.emplace_back(file.partial())).arguments())
         inputs_.variables[value.name] = value.value;
     }
     for (const ObjectMember& variable : variables_.members())
@@ -68,7 +68,7 @@ class OfflineSession {
   /// Checks and plans a root module.
   Plan plan(const LoadedDirectory& root, const RemoteStates& states = {},
             const std::optional<SavedRoot>& saved = {}) {
-    const Schemas* const schemas = schemas_for(*root);
+    const Schemas* const schemas = schemas_for(root.partial());
     const std::optional<LoadedDirectory> reloaded = reloaded_for(root, options_.target);
     const LoadedDirectory module = described(reloaded ? *reloaded : root, schemas);
     CheckOptions checked = check_options(schemas);
@@ -100,7 +100,7 @@ class OfflineSession {
     const Diagnostics problems = without_excused(check(document, checked));
     if (problems.has_errors()) return failed(problems);
     const LoadedDirectory root = as_module(document, options_.target, options_.directory);
-    if (!root) return plan(root);
+    if (!root || root.files().empty()) return plan(root);
     const LoadedDirectory module = described(root, schemas);
     locate_in({}, [&](const std::string& path) {
       const bool is_own = path == root.files().front().path;
@@ -170,7 +170,7 @@ class OfflineSession {
       SimilarNames similar(given.first);
       for (const std::string& name : declared_) similar.consider(name);
       // Terraform only warns about a file, which several roots may share.
-      const bool is_in_file = !variables_[given.first];
+      const bool is_in_file = !variables_[given.first].exists();
       Diagnostic problem = to_diagnostic(
           {rules::undeclared_variable_value,
            joined({is_in_file ? "A variable file sets " : "OfflineOptions::variables sets ",
@@ -236,17 +236,19 @@ class OfflineSession {
     Diagnostics problems;
     for (const Diagnostic& problem : root.diagnostics())
       if (is_read(file_kind(problem.range.file))) problems.add(problem);
-    return with_schemas({root.path(), *root, std::move(files), std::move(problems)}, options);
+    return with_schemas({root.path(), root.partial(), std::move(files), std::move(problems)},
+                        options);
   }
 
   Plan planned(const LoadedDirectory& module, LoadedFolders called, const RemoteStates& states) {
-    for (const BlockView& variable : module->blocks(grammar::variable_block.name))
+    for (const BlockView& variable : module.partial().blocks(grammar::variable_block.name))
       declared_.emplace(variable.label(0));
     inputs_.has_read_workspace = false;
     OfflinePlanner planner(module, std::move(called), inputs_, states);
     inputs_.made_up.clear();
     Plan result = planner.run();
-    if (const Schemas* const schemas = schemas_for(*module)) schemas_ = result.schemas = *schemas;
+    if (const Schemas* const schemas = schemas_for(module.partial()))
+      schemas_ = result.schemas = *schemas;
     // A plan that was refused has not come to all instances.
     has_seen_all_ = has_seen_all_ && result.json.exists();
     outputs_.reset();

@@ -78,7 +78,8 @@ class PendingChanges {
   void add_calls_around(const ModuleInstance& module) {
     for (BlockInstances* call = module.call; call != nullptr; call = call->module.call) {
       for (const std::string_view name : {"count", "for_each", "depends_on"})
-        if (const ValueReader value = call->block.get(name)) add({&call->module, {}, value});
+        if (const ValueReader value = call->block.get(name); value.exists())
+          add({&call->module, {}, value});
     }
   }
 
@@ -112,7 +113,7 @@ class PendingChanges {
   }
 
   void follow(ModuleInstance& module, const ValueReader& value, Reach reach) {
-    if (value)
+    if (value.exists())
       for_each_reference_in(value, [&](const SyntaxNode& reference, const ValueReader&) {
         follow(module, reference, reach);
       });

@@ -48,7 +48,7 @@ class PlanConditions {
     std::optional<Status> worst;
     std::vector<std::string> messages;
     for_each_block_in(owner, [&](const BlockView& nested) {
-      if (nested.get("condition") && nested.row() != grammar::scoped_data_block)
+      if (nested.get("condition").exists() && nested.row() != grammar::scoped_data_block)
         worst = (std::max)(worst.value_or(Status::pass), check_one(scope, nested, messages));
     });
     if (!worst || !scope.spend(steps_per_result)) return;

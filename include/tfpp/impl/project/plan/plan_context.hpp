@@ -65,7 +65,7 @@ class PlanContext : public RootFolders, public InstanceTree {
         forwards_ == InstanceTree::deepest_call)
       return {};
     const BlockView call = module.find(grammar::module_block.name, {steps[1]});
-    if (!call || call.get("count") || call.get("for_each")) return {};
+    if (!call || call.get("count").exists() || call.get("for_each").exists()) return {};
     const CheckedModule* const called = folders().child_of(module, call);
     const BlockView output =
         called == nullptr ? BlockView() : called->find(grammar::output_block.name, {steps[2]});

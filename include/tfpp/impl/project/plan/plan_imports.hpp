@@ -97,7 +97,7 @@ class PlanImports {
         scope_(plan, plan.root().site(block)) {}
 
   void run() {
-    if (!for_each_) return add(PlannedOrigin::imported);
+    if (!for_each_.exists()) return add(PlannedOrigin::imported);
     const EvaluatedValue all = needed(for_each_, rules::invalid_for_each_argument);
     if (auto problem = check_import_for_each(all))
       scope_.report(*std::move(problem), for_each_, all);

@@ -40,10 +40,11 @@ class TestValues final : private ForwardingScope {
       : ForwardingScope(root.scope), files_(files) {
     for (const TestSettings::Entry& one : test.declarations) {
       const ValueReader declared(node_of(one.value), {});
-      const ValueReader given = files.get(one.name) ? files.get(one.name) : declared["default"];
+      const ValueReader given =
+          files.get(one.name).exists() ? files.get(one.name) : if_literal(declared)["default"];
       values_[one.name] =
-          root.module.constraint(declared["type"])
-              .convert(given ? evaluate_value(given, *this).value : EvaluatedValue())
+          root.module.constraint(if_literal(declared)["type"])
+              .convert(given.exists() ? evaluate_value(given, *this).value : EvaluatedValue())
               .value;
     }
     for (const bool is_of_run : {false, true}) {
@@ -67,7 +68,8 @@ class TestValues final : private ForwardingScope {
     if (const EvaluatedValue* const value = find(steps[1])) return {*value, 1};
     // A file of values has no references.
     const ValueReader given = files_.get(steps[1]);
-    return given ? ReferencedValue{evaluate_value(given, *this).value, 1} : ReferencedValue();
+    return given.exists() ? ReferencedValue{evaluate_value(given, *this).value, 1}
+                          : ReferencedValue();
   }
 
   const RootValues& files_;
@@ -133,7 +135,7 @@ class PlanMocks {
       root_names_.insert(root_provider(root, block, {}));
     });
     for (const BlockView& call : root.merged().blocks(grammar::module_block.name))
-      for (const ObjectMember& passed : call.get("providers").members())
+      for (const ObjectMember& passed : if_literal(call.get("providers")).members())
         root_names_.emplace(text_in(passed.value));
     root_providers_.emplace(root);
     declare(root, {});

@@ -46,7 +46,7 @@ class PlanObject {
       result.value = shape().unset(item);
     }
     if (result.value.is_wholly_known()) return result;
-    if (given == nullptr && (item.is_computed() || !block_.block.get(name)))
+    if (given == nullptr && (item.is_computed() || !block_.block.get(name).exists()))
       Access::leave_to_provider(result.value);
     if (result.causes.flags == 0 || (!item && given != nullptr && given->shown.is_known()))
       result.causes.add(cause(name, given == nullptr ? "" : first_unknown_in(result.value)));

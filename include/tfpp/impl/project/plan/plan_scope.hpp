@@ -35,7 +35,7 @@ class PlanScope final : public InstanceScope {
 
   /// Returns the value of an argument. It is unknown after an error.
   Traced evaluate(const ValueReader& value) {
-    if (!value || !spend(1)) return Traced::failed();
+    if (!value.exists() || !spend(1)) return Traced::failed();
     const bool is_repeated = site().owner != nullptr && site().owner->list.all.size() > 1;
     auto* const invariants = is_repeated ? &plan_.planned(*site().owner).invariants : nullptr;
     if (is_repeated) {
@@ -242,7 +242,7 @@ class PlanScope final : public InstanceScope {
     EvaluatedMarks marks = EvaluatedMarks::none;
     bool is_known = true;
     bool is_valid = true;
-    for (const ObjectMember& member : value.members()) {
+    for (const ObjectMember& member : if_literal(value).members()) {
       const Converted key = convert(part(member.key, depth, keys, true), EvaluatedType::string());
       Traced content = evaluated(member.value, depth + 1);
       if (content.value.is_wholly_known()) content.causes = {};

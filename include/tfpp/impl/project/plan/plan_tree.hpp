@@ -58,7 +58,8 @@ class PlanTree final : public PlanContext {
                     part_of(site.block));
       return Traced{*value, inputs.notes.offline(cause)};
     }
-    if (const ValueReader value = files.get(site.block.label(0))) return evaluate(site, value);
+    if (const ValueReader value = files.get(site.block.label(0)); value.exists())
+      return evaluate(site, value);
     return std::nullopt;
   }
 
@@ -74,8 +75,8 @@ class PlanTree final : public PlanContext {
 
   DocumentPart place_of_value(const Site& site) override {
     const std::string_view name = site.block.label(0);
-    const bool is_in_file =
-        site.module->call == nullptr && !inputs.variables.contains(name) && files.get(name);
+    const bool is_in_file = site.module->call == nullptr && !inputs.variables.contains(name) &&
+                            files.get(name).exists();
     return is_in_file ? part_of(files.get(name)) : InstanceTree::place_of_value(site);
   }
 

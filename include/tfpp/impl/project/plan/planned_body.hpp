@@ -292,10 +292,10 @@ class PlannedBody {
   /// repeated block type or a comment that looks like a template.
   static bool is_body_only(const ValueReader& value) {
     if (place_of(value).is_data) return false;
-    for (const ValueReader element : value)
+    for (const ValueReader element : if_literal(value))
       if (is_body_only(element)) return true;
     std::set<std::string_view> names;
-    for (const ObjectMember& member : value.members()) {
+    for (const ObjectMember& member : if_literal(value).members()) {
       const bool is_body = member.value.is_object() || member.value.is_list();
       if (!names.insert(member.name).second || is_body_only(member.value) ||
           (is_body && member.name == grammar::dynamic_block.name) ||
@@ -386,15 +386,15 @@ class PlannedBody {
     found.lacks_size = found.lacks_size || !has_size;
     found.marks = found.marks | marks_of(all);
     found.is_known = found.is_known && has_size && (all.has_known_order() || found.is_set()) &&
-                     (found.item || !dynamic.get("labels"));
+                     (found.item || !dynamic.get("labels").exists());
     // Terraform evaluates each block, even if it cannot be placed among the others.
     bool is_named = has_size;
     for (std::size_t i = 0; is_named && i < all.size(); ++i) {
       scope_.with_iterator(iterator_of(node_of(dynamic)), {iterator_at(all, i), each.causes}, [&] {
-        const ValueReader name = dynamic.get("labels")[0];
+        const ValueReader name = if_literal(dynamic.get("labels"))[0];
         const EvaluatedValue label =
-            name ? convert(scope_.evaluate(name).value, EvaluatedType::string()).value
-                 : EvaluatedValue::string("");
+            name.exists() ? convert(scope_.evaluate(name).value, EvaluatedType::string()).value
+                          : EvaluatedValue::string("");
         is_named = label.has_content() && scope_.spend(1);
         found.is_known = found.is_known && is_named;
         if (is_named)

@@ -30,7 +30,7 @@ inline ChangeAction action_in(const ValueReader& change) {
       {R"(["forget","create"])", ChangeAction::replace},
       {R"(["forget"])", ChangeAction::forget},
   };
-  const std::string list = change["actions"] ? change["actions"].json() : "";
+  const std::string list = change["actions"].exists() ? change["actions"].json() : "";
   for (const auto& [text, action] : actions)
     if (text == list) return action;
   return ChangeAction::other;
@@ -51,7 +51,7 @@ inline Diagnostics check_format_version(const ValueReader& json, const std::stri
   Diagnostics problems;
   const std::string version = string_in(json, "format_version");
   const std::string major = version.substr(0, version.find('.'));
-  if (!json["format_version"] || major == "0" || major == "1") return problems;
+  if (!json["format_version"].exists() || major == "0" || major == "1") return problems;
   constexpr std::size_t longest = 20;
   problems.add(diagnostic_for_path(
       {rules::wrong_json_type, "Unsupported format version",
@@ -153,7 +153,7 @@ inline void add_module(State& state, const ValueReader& module) {
     // Before Terraform 0.13, the address lacked its module and its instance key.
     if (!module_address.empty() && !address.starts_with("module."))
       address = joined({module_address, ".", address});
-    if (resource["index"] && !address.ends_with(']'))
+    if (resource["index"].exists() && !address.ends_with(']'))
       address += joined({"[", resource["index"].json(), "]"});
     state.resources.push_back(
         {std::move(address), module_address, string_in(resource, "mode") == "data",
@@ -197,11 +197,12 @@ TFPP_INLINE Plan plan_from(const JsonValue& json, const std::string& name) {
   }
   for (const ValueReader invocation : json["action_invocations"])
     plan.invocations.push_back(string_in(invocation, "address"));
-  plan.is_complete = json["deferred_changes"].empty() &&
-                     (json["complete"] ? is_true_in(json, "complete") : !shows_targeting(plan));
+  plan.is_complete =
+      json["deferred_changes"].empty() &&
+      (json["complete"].exists() ? is_true_in(json, "complete") : !shows_targeting(plan));
   // Without `applyable`, drift in a plan that has no changes is taken for a refresh-only plan.
-  plan.has_changes = json["applyable"] ? is_true_in(json, "applyable")
-                                       : plan.changes.empty() && !plan.drift.empty();
+  plan.has_changes = json["applyable"].exists() ? is_true_in(json, "applyable")
+                                                : plan.changes.empty() && !plan.drift.empty();
   plan.has_changes = plan.has_changes || !lines_of(plan, true).empty();
   return plan;
 }
@@ -210,7 +211,7 @@ TFPP_INLINE Plan plan_from(const JsonValue& json, const std::string& name) {
 inline bool is_document_with(const JsonValue& json, std::initializer_list<std::string_view> members,
                              std::string_view what, const std::string& name,
                              Diagnostics& diagnostics) {
-  if (!json) return false;
+  if (!json.exists()) return false;
   if (std::any_of(members.begin(), members.end(),
                   [&](std::string_view one) { return json[one].exists(); }))
     return true;
@@ -234,8 +235,8 @@ TFPP_INLINE Plan checked_plan(const JsonValue& json, const std::string& name,
 TFPP_INLINE State checked_state(const JsonValue& json, const std::string& name,
                                 Diagnostics diagnostics) {
   // An empty state has nothing but its version.
-  const bool is_empty =
-      json.size() <= 2 && !json["provider_schemas"] && !json["function_signatures"];
+  const bool is_empty = json.size() <= 2 && !json["provider_schemas"].exists() &&
+                        !json["function_signatures"].exists();
   if (is_document_with(json, {is_empty ? "format_version" : "values", "values"},
                        "terraform show -json", name, diagnostics))
     return state_from(json, name);
@@ -244,7 +245,7 @@ TFPP_INLINE State checked_state(const JsonValue& json, const std::string& name,
 
 TFPP_INLINE State checked_outputs(const JsonValue& json, Diagnostics diagnostics) {
   for (const ObjectMember& output : json.members()) {
-    if (output.value["value"] || output.value["sensitive"]) continue;
+    if (output.value["value"].exists() || output.value["sensitive"].exists()) continue;
     diagnostics.add(unexpected_document("Expected the output of terraform output -json.", {}));
     return {.diagnostics = std::move(diagnostics)};
   }

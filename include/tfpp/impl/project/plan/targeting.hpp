@@ -62,7 +62,7 @@ inline bool skips_conditions(const Plan& plan) {
   for (const ValueReader check : plan.json["checks"]) {
     const ValueReader address = check["address"];
     skips = skips || (string_in(address, "kind") == "resource" &&
-                      string_in(address, "mode") == "managed" && !address["module"] &&
+                      string_in(address, "mode") == "managed" && !address["module"].exists() &&
                       string_in(check, "status") == "unknown" && check["instances"].empty());
   }
   return skips;

@@ -235,9 +235,9 @@ class TestComparison {
 
   [[nodiscard]] std::string type_of_provider(std::string_view reference) const {
     const std::string_view name = provider_name(reference).name;
-    for (const BlockView& block : module_->blocks(grammar::terraform_block.name)) {
+    for (const BlockView& block : module_.partial().blocks(grammar::terraform_block.name)) {
       const std::string_view source =
-          text_in(block.block("required_providers").get(name)["source"]);
+          text_in(if_literal(block.block("required_providers").get(name))["source"]);
       if (!source.empty()) return std::string(source.substr(source.rfind('/') + 1));
     }
     return std::string(name);
@@ -248,7 +248,7 @@ class TestComparison {
     const auto is_untyped = [](const Mock& mock) {
       return mock.origin == Mock::Origin::call &&
              (mock.kind == Mock::Kind::module ||
-              ValueReader(node_of(mock.values), {})[remote_state_outputs]);
+              ValueReader(node_of(mock.values), {})[remote_state_outputs].exists());
     };
     const auto wants_set = [](const Diagnostic& one) {
       return one.severity == Severity::error && one.violates(rules::invalid_for_each_argument);
@@ -264,7 +264,7 @@ class TestComparison {
   void warn_of_values(const std::string& path, Plan& plan) const {
     const Loaded file = load_file(path);
     if (!file) warn(plan, joined({"terraform test also reads ", path, ", which has errors."}));
-    for (const ArgumentView& value : DocumentAccess::header(*file).arguments()) {
+    for (const ArgumentView& value : DocumentAccess::header(file.partial()).arguments()) {
       if (is_declared(value.name) && !inputs_.variables.contains(value.name) &&
           !set_by_test_.contains(value.name))
         warn(plan, joined({"terraform test takes var.", value.name, " from ", path,
@@ -277,7 +277,7 @@ class TestComparison {
   }
 
   [[nodiscard]] bool is_declared(std::string_view variable) const {
-    return text::is_identifier(variable) && module_->find(joined({"var.", variable}));
+    return text::is_identifier(variable) && module_.partial().find(joined({"var.", variable}));
   }
 
   static void warn(Plan& plan, std::string_view detail) {

@@ -65,11 +65,6 @@ class ChangeSearch {
       return has_some ? Judgment{for_each_root(judgment.verdict, search)} : judgment;
     if (!has_found) judgment = conclude_empty(std::move(judgment), check);
     if (has_some) return judgment;
-    if (only_creates_instead()) {
-      judgment.warnings.emplace_back(
-          "an offline plan starts from an empty state, so it only creates; test a real plan, or "
-          "use keeps_addresses");
-    }
     judgment.remarks = remark_on_mocks(tested_);
     return judgment;
   }
@@ -85,6 +80,9 @@ class ChangeSearch {
         (selector_.action == ChangeAction::read || selector_.action == ChangeAction::no_op);
     const bool is_too_long = pattern_.has_longer_object() && !is_of_data;
     if (selector_.selects_outputs) return {};
+    if (selector_.action != ChangeAction::create && selector_.action != ChangeAction::read &&
+        std::ranges::any_of(plans_, [](const auto& one) { return is_offline(*one.second); }))
+      return std::string(lacks_state);
     if (const std::size_t colon = selector_.pattern.find(':'); colon < selector_.pattern.find('['))
       return joined(
           {"cannot tell, because a pattern names no root; to test one root, pass "
@@ -215,17 +213,6 @@ class ChangeSearch {
       }
     }
     return {};
-  }
-
-  /// Returns whether the selector asks offline plans for an action that they never have.
-  [[nodiscard]] bool only_creates_instead() const {
-    const auto is_offline = [](const auto& one) {
-      const std::vector<ResourceChange>& changes = one.second->changes;
-      return !changes.empty() && changes.front().json["change"][offline_member].exists();
-    };
-    const ChangeAction action = selector_.action;
-    return action != ChangeAction::create && action != ChangeAction::read &&
-           std::ranges::all_of(plans_, is_offline);
   }
 
   /// An address starts at the root module, unlike the name of a block in a directory.

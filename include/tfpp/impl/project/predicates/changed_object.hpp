@@ -33,7 +33,7 @@ inline std::map<std::string_view, ValueReader> members_by_name(const ValueReader
 /// have the shape of the value marks all of it.
 template <class F>
 void for_each_marked(const ValueReader& value, const ValueReader& mask, const F& f) {
-  if (!value || (!marks_whole(mask) && mask.empty())) return;
+  if (!value.exists() || (!marks_whole(mask) && mask.empty())) return;
   if (mask.is_list() && value.is_list()) {
     auto inner = mask.begin();
     for (const ValueReader element : value)
@@ -145,6 +145,7 @@ class ChangedObject {
   }
 
   void mark_nullable(const ValueReader& value, const std::set<std::string_view>& names) {
+    if (value.is_expr()) return;
     for (const ValueReader element : value) mark_nullable(element, names);
     for (const ObjectMember& member : value.members()) {
       if (member.value.is_expr() && names.contains(member.name))

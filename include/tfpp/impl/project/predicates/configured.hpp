@@ -24,8 +24,8 @@ class ConfiguredParts {
   /// Fills `unset` and `unsure` in the marks.
   void mark(const ValueReader& object, const ValueReader& expressions, SchemaItem schema) {
     in_body(object, {{expressions}, true}, schema);
-    std::erase(marks_.unsure, node_of(object["id"]));
-    std::erase(marks_.unset, node_of(object["id"]));
+    std::erase(marks_.unsure, node_of(if_literal(object)["id"]));
+    std::erase(marks_.unset, node_of(if_literal(object)["id"]));
   }
 
  private:
@@ -36,14 +36,14 @@ class ConfiguredParts {
   };
 
   void in_body(const ValueReader& object, const Bodies& bodies, SchemaItem schema) {
-    for (const ObjectMember& member : object.members()) {
+    for (const ObjectMember& member : if_literal(object).members()) {
       const SchemaItem item = schema[member.name];
       std::vector<ValueReader> arguments;
       Bodies nested;
       for (const ValueReader& body : bodies.all) {
         const ValueReader given = body[member.name];
         if (is_expression(given) && !item.is_block()) {
-          if (!given["constant_value"] || !given["constant_value"].is_null())
+          if (!given["constant_value"].exists() || !given["constant_value"].is_null())
             arguments.push_back(given);
         } else if (given.is_object()) {
           nested.all.push_back(given);
@@ -71,13 +71,13 @@ class ConfiguredParts {
     if (value.is_expr() && !is_set && !item.is_required() && !item.is_read_only())
       (is_constant_ && item ? marks_.unset : marks_.unsure).push_back(node_of(value));
     // Only a nested attribute has parts that the provider fills in.
-    if (item && !item.is_nested_attribute()) return;
+    if (value.is_expr() || (item && !item.is_nested_attribute())) return;
     const bool is_map = item.type().kind() == SchemaType::Kind::map;
     for (const ValueReader element : value) in_argument(element, item, true);
     for (const ObjectMember& member : value.members()) {
       if (!is_map) in_argument(member.value, item[member.name], false);
       for (const ObjectMember& inner :
-           is_map ? member.value.members() : std::vector<ObjectMember>())
+           is_map ? if_literal(member.value).members() : std::vector<ObjectMember>())
         in_argument(inner.value, item[inner.name], false);
     }
   }
@@ -117,7 +117,7 @@ class ConfiguredParts {
 
   static bool is_expression(const ValueReader& given) {
     return given.is_object() &&
-           (given.empty() || given["constant_value"] || given["references"].is_list());
+           (given.empty() || given["constant_value"].exists() || given["references"].is_list());
   }
 
   const PlanSources& sources_;

@@ -19,14 +19,14 @@ namespace tfpp::testing {
 TFPP_INLINE Verdict keeps_addresses(const Subject& before, const Subject& after,
                                     const Selector& selector) {
   for (const Subject* version : {&before, &after})
-    if (!version->problem().empty()) return {false, version->problem()};
+    if (!version->problem().empty()) return Verdict::cannot_tell(version->problem());
   const std::optional<Target> target = detail::loaded_target_of(before, after);
   detail::ComparedVersion earlier = detail::version_of(before, target);
   detail::ComparedVersion later = detail::version_of(after, target);
   if (!earlier.root || !later.root) {
-    return {false,
-            detail::joined({"the ", earlier.root ? "later" : "earlier", " version does not load:\n",
-                            (earlier.root ? later : earlier).root.diagnostics().text()})};
+    return Verdict::cannot_tell(
+        detail::joined({"the ", earlier.root ? "later" : "earlier", " version does not load:\n",
+                        (earlier.root ? later : earlier).root.diagnostics().text()}));
   }
   detail::choose_lent_files(earlier, later, after);
   detail::choose_lent_files(later, earlier, before);

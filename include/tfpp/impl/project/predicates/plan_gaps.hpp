@@ -151,7 +151,7 @@ class UnknownCauses {
  private:
   [[nodiscard]] bool has_room_for(const ChangedObject& object) const {
     constexpr std::size_t most = 5;
-    return (object.causes() || object.is_offline()) && lines_.size() < most;
+    return (object.causes().exists() || object.is_offline()) && lines_.size() < most;
   }
 
   std::set<std::string> lines_{};
@@ -182,6 +182,16 @@ inline std::string failure_of(const Plan& plan) {
                 " more, which are warnings or repetitions."});
   return message;
 }
+
+/// Returns whether `plan_offline` has made the plan, or the JSON that it was loaded from.
+inline bool is_offline(const Plan& plan) {
+  return !plan.origins.empty() ||
+         (!plan.changes.empty() && plan.changes.front().json["change"][offline_member].exists());
+}
+
+inline constexpr std::string_view lacks_state =
+    "cannot tell, because an offline plan has no state, and so only creates. To protect deployed "
+    "objects, use keeps_addresses, or test a plan that Terraform has made";
 
 /// Returns whether an object of the plan moves.
 inline bool has_moves(const Plan& plan) {

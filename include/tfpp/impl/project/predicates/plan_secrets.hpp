@@ -54,7 +54,7 @@ class PlanSecrets {
 
   void add(const Plan& plan) {
     const auto keep = [&](const ValueReader& part) {
-      if (part) add_strings(node_of(part), marked_);
+      if (part.exists()) add_strings(node_of(part), marked_);
     };
     for (const auto* changes : {&plan.changes, &plan.reads, &plan.providers}) {
       for (const ResourceChange& change : *changes) {

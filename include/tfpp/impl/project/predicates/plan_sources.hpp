@@ -45,13 +45,15 @@ class PlanSources {
       return true;
     // `try` and `one` give null for an instance that does not exist.
     const std::string address = joined({prefix, reference});
-    if (declaration_of(address)) return !objects_.contains(address);
+    if (declaration_of(address).exists()) return !objects_.contains(address);
     const std::string owner = address.substr(0, address.rfind('.'));
     const std::string name = address.substr(address.rfind('.') + 1);
-    if (const ValueReader output = declaration_of(owner)["module"]["outputs"][name])
+    if (const ValueReader output = declaration_of(owner)["module"]["outputs"][name];
+        output.exists())
       return may_be_null(output["expression"], owner);
     const auto object = objects_.find(owner);
-    return object != objects_.end() && object->second[name] && object->second[name].is_null();
+    return object != objects_.end() && object->second[name].exists() &&
+           object->second[name].is_null();
   }
 
   [[nodiscard]] ValueReader declaration_of(std::string_view address) const {

@@ -99,6 +99,7 @@ TFPP_INLINE Verdict is_no_op(const Plan& plan) {
     return testing::Verdict::cannot_tell(std::move(failure));
   const std::string changes = detail::first_few(detail::lines_of(plan, false));
   if (!changes.empty()) return {false, detail::joined({"expected no changes, found ", changes})};
+  if (detail::is_offline(plan)) return Verdict::cannot_tell(std::string(detail::lacks_state));
   if (plan.has_changes && !detail::has_moves(plan))
     return {false, "expected no changes, but Terraform says that there is something to apply"};
   const std::string left_out = detail::left_out_changes(

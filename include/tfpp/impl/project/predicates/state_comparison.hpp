@@ -16,13 +16,13 @@ namespace tfpp::detail {
 /// `other` that has no objects, and is kept by hand or comes from another document.
 inline const Document& module_with_backend(const ComparedVersion& own,
                                            const ComparedVersion& other) {
-  if (own.is_saved() || RootState(*own.root, {}).has_backend()) return *own.root;
+  if (own.is_saved() || RootState(own.root.partial(), {}).has_backend()) return own.root.partial();
   for (const LoadedFile& file : other.root.files()) {
     if (file.document.resources().empty() && file.document.modules().empty() &&
         RootState(file.document, {}).has_backend() && other.lends(other.path_of(file)))
       return file.document;
   }
-  return *own.root;
+  return own.root.partial();
 }
 
 /// Returns a file that awaits a root in its new folder of a saved project, or nothing.

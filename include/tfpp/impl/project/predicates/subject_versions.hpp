@@ -29,7 +29,7 @@ inline std::optional<Target> loaded_target_of(const testing::Subject& before,
       if (version.files().empty()) return std::nullopt;
       return DocumentAccess::source(version.files().front().document).target;
     } else if constexpr (std::same_as<T, Loaded>) {
-      return DocumentAccess::source(*version).target;
+      return DocumentAccess::source(version.partial()).target;
     } else {
       return DocumentAccess::source(version).target;
     }
@@ -66,7 +66,8 @@ inline ComparedVersion version_of(const testing::Subject& subject,
     if constexpr (std::same_as<T, LoadedDirectory>) {
       return {version, true};
     } else if constexpr (std::same_as<T, Loaded>) {
-      return {version ? as_root(*version) : LoadedDirectory({}, {}, {}, version.diagnostics())};
+      return {version ? as_root(version.partial())
+                      : LoadedDirectory({}, {}, {}, version.diagnostics())};
     } else {
       return {as_root(version)};
     }

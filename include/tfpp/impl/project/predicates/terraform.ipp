@@ -71,7 +71,11 @@ class TerraformTrial {
     if (const std::string report = result.diagnostics.text(); !report.empty())
       (message += ":\n") += report;
     while (message.ends_with('\n')) message.pop_back();
-    return {static_cast<bool>(result), std::move(message)};
+    return {static_cast<bool>(result),
+            std::move(message),
+            /*is_skipped=*/false,
+            {},
+            has_failed_download_};
   }
 
  private:
@@ -158,9 +162,9 @@ testing::TerraformVerdict try_in_terraform(const Document& document,
   copy.save(options.file, document, options.save);
   TerraformTrial trial(std::move(copy), options.directory, options.run);
   if (!reads_file(*program, options.file, options.run)) {
-    return {false, joined({"cannot tell: ", program->path().filename().native(),
-                           " does not read a file called ", text::printable(options.file),
-                           "; use a name such as main.tf.json"})};
+    return testing::TerraformVerdict(testing::Verdict::cannot_tell(joined(
+        {"cannot tell: ", program->path().filename().native(), " does not read a file called ",
+         text::printable(options.file), "; use a name such as main.tf.json"})));
   }
   return attempt(trial);
 }
@@ -172,7 +176,9 @@ TFPP_INLINE testing::TerraformVerdict validate_roots(const Project& project,
   if (!program) return without_terraform();
   const Assembly assembly = assembly_of(project, options.save.write.target, options.directory);
   const std::vector<std::string> roots = Coverage(assembly).all_roots(assembly);
-  if (roots.empty()) return {false, "cannot tell, because the project has no roots"};
+  if (roots.empty())
+    return testing::TerraformVerdict(
+        testing::Verdict::cannot_tell("cannot tell, because the project has no roots"));
   require_own_states(assembly.backends(), assembly.saved_in());
   assembly.reject_mistakes();
   Staging staging(assembly, options.save.write);

@@ -20,7 +20,7 @@ namespace tfpp::detail {
 
 /// Returns `module` as if its files were in the directory of `other`.
 inline LoadedDirectory placed_like(const LoadedDirectory& module, const LoadedDirectory& other) {
-  return {other.path(), *module, module.files(), module.diagnostics()};
+  return {other.path(), module.partial(), module.files(), module.diagnostics()};
 }
 
 inline bool has_variable_files(const LoadedDirectory& directory) {

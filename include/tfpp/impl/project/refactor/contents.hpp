@@ -121,7 +121,7 @@ class BlockContents : private RootFolders, protected InstanceTree {
       return text + provider_of(named.empty() ? type.substr(0, type.find('_')) : named, scope);
     }
     std::set<std::string> passed;
-    for (const ObjectMember& member : block.get("providers").members())
+    for (const ObjectMember& member : if_literal(block.get("providers")).members())
       passed.insert(joined({member.name, "=", provider_of(text_in(member.value), scope)}));
     for (const std::string& provider : passed) text += provider;
     return text;
@@ -149,7 +149,7 @@ class BlockContents : private RootFolders, protected InstanceTree {
 
   /// Every value is known here: what cannot be computed becomes a symbol that describes it.
   virtual EvaluatedValue value_of(const ValueReader& value, Scope& scope) {
-    if (!value) return EvaluatedValue::null();
+    if (!value.exists()) return EvaluatedValue::null();
     if (value.is_list() || value.is_object()) {
       const EvaluatedValue all =
           node_of(value).depth() > deepest_part ? EvaluatedValue() : collection_of(value, scope);
@@ -236,11 +236,12 @@ class BlockContents : private RootFolders, protected InstanceTree {
 
   EvaluatedValue collection_of(const ValueReader& value, Scope& scope) {
     std::vector<EvaluatedValue> elements;
-    for (const ValueReader element : value) elements.push_back(value_of(element, scope));
+    for (const ValueReader element : if_literal(value))
+      elements.push_back(value_of(element, scope));
     if (value.is_list()) return EvaluatedValue::tuple(std::move(elements));
     std::vector<EvaluatedValue::Member> members;
     EvaluatedMarks marks = EvaluatedMarks::none;
-    for (const ObjectMember& member : value.members()) {
+    for (const ObjectMember& member : if_literal(value).members()) {
       if (member.name == comment_property) continue;
       const EvaluatedValue key = value_of(member.key, scope);
       marks = marks | marks_of(key);

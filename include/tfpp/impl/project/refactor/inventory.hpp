@@ -156,7 +156,7 @@ class Inventory final : private SymbolicContents {
   void add_block(ModuleInstance& module, const BlockView& block, InstanceAddress place,
                  std::vector<std::string> unknowns) {
     place.steps.push_back({address_after({}, block)});
-    if (block.row() == grammar::resource_block && !block.get("for_each"))
+    if (block.row() == grammar::resource_block && !block.get("for_each").exists())
       declarations_.is_counted.emplace(place.without_keys(), block.get("count").exists());
     BlockInstances& all = instances(module, block);
     const InstanceList& list = all.list;
@@ -181,7 +181,7 @@ class Inventory final : private SymbolicContents {
 
   static bool is_zero_or_one(const ValueReader& count) {
     bool is_it = false;
-    if (!count) return false;
+    if (!count.exists()) return false;
     with_syntax_of(count, false, [&](const SyntaxTree& tree) {
       if (tree.root().kind() != SyntaxKind::conditional) return;
       is_it = true;
@@ -208,7 +208,7 @@ class Inventory final : private SymbolicContents {
       item.unknowns.push_back(joined(
           {text_in(block.get("version")), is_open() ? item.kind + content_of(block, scope) : ""}));
     if (block.row() == grammar::resource_block && block.label(0) == data_resource_type &&
-        !block.block("lifecycle").get("ignore_changes")) {
+        !block.block("lifecycle").get("ignore_changes").exists()) {
       const EvaluatedValue trigger = value_of(block.get(replacement_trigger), scope);
       if (is_open() ? !trigger.is_null() : !has_mark(deep_marks_of(trigger), ValueSymbol::mark))
         item.trigger = text_of_value(trigger);

@@ -25,7 +25,7 @@ namespace tfpp::detail {
 inline Deployment any_deployment(const RootVersion& version) {
   const OfferedValues offered(version);
   Deployment any;
-  for (const BlockView& variable : (*version.directory)->variables())
+  for (const BlockView& variable : (*version.directory).partial().variables())
     any.tags.emplace(variable.label(0), offered.tag_of(std::string(variable.label(0))));
   return any;
 }
@@ -74,7 +74,7 @@ class PossibleLosses {
                  std::vector<MoveStatement> added = {}, State state = State::single)
       : before_(before), after_(after), added_(std::move(added)), state_(state) {
     deciding_ = compare({});
-    if ((*before.directory)->variables().empty()) return;
+    if ((*before.directory).partial().variables().empty()) return;
     const OfferedValues old_values(before);
     const OfferedValues new_values(after);
     for (const Deployments& each : deployments_for(deciding_, old_values, new_values))
@@ -178,7 +178,7 @@ class PossibleLosses {
     for (const auto& [other, value] : news) {
       if (olds.contains(other)) continue;
       if (stem(other) == stem(path)) return other;
-      if (value && old_value && value.json() == old_value.json()) out = other;
+      if (value.exists() && old_value.exists() && value.json() == old_value.json()) out = other;
     }
     return out;
   }
@@ -207,7 +207,7 @@ class PossibleLosses {
       if (after_.values.contains(name) && !before_.values.contains(name)) add({}, news.at(""));
       if (before_.values.contains(name) && !after_.values.contains(name)) add(olds.at(""), {});
       const auto add_change = [&](const ValueReader& old_value, const ValueReader& value) {
-        if (old_value && value && old_value.json() != value.json() &&
+        if (old_value.exists() && value.exists() && old_value.json() != value.json() &&
             seen.insert(old_value.json() + ' ' + value.json()).second)
           add(old_value, value);
       };
@@ -220,10 +220,11 @@ class PossibleLosses {
         add_change(old_value, news.at(next));
         const bool was_set = old_values.sets(path, name);
         const auto is_same = [&was = old_value](const auto& file) {
-          return file.second && file.second.json() == was.json();
+          return file.second.exists() && file.second.json() == was.json();
         };
         // No file has the value any more, so a deployment must take it from elsewhere.
-        if (was_set && !news.at(next) && std::ranges::none_of(news, is_same)) add(old_value, {});
+        if (was_set && !news.at(next).exists() && std::ranges::none_of(news, is_same))
+          add(old_value, {});
         if (next.empty() || was_set == new_values.sets(next, name)) continue;
         // A deployment may name several files. Then another one gives what this one does not.
         for (const auto& [other, value] : was_set ? news : olds) {

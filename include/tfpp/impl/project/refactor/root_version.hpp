@@ -74,12 +74,12 @@ struct RootVersion {
   /// @param over_defaults Whether that includes the variables that have a default.
   RootVersion& borrow_values(const LoadedDirectory& other, bool over_defaults) {
     for (const auto& [name, value] : automatic_values_in(other))
-      if (over_defaults || !default_of(name)) values.emplace(name, value);
+      if (over_defaults || !default_of(name).exists()) values.emplace(name, value);
     return *this;
   }
 
   [[nodiscard]] ValueReader default_of(const std::string& name) const {
-    return text::is_identifier(name) ? (*directory)->find("var." + name).get("default")
+    return text::is_identifier(name) ? (*directory).partial().find("var." + name).get("default")
                                      : ValueReader();
   }
 };

@@ -69,14 +69,14 @@ class SymbolicContents : protected BlockContents {
                            : map_keys_.find(text_of_value(value_of(block.get("for_each"), scope)));
       if (map != map_keys_.end()) return ValueSymbol::of_text(map->second);
       const BlockView leader = leader_of(module, block);
-      return ValueSymbol::of_text(leader ? (block.get("count") ? "length " : "keys ") +
+      return ValueSymbol::of_text(leader ? (block.get("count").exists() ? "length " : "keys ") +
                                                keys_of(module, leader)
                                          : repetition_of(module, block));
     }));
   }
 
   EvaluatedValue value_of(const ValueReader& value, Scope& scope) override {
-    if (!is_open() || !value) return BlockContents::value_of(value, scope);
+    if (!is_open() || !value.exists()) return BlockContents::value_of(value, scope);
     if (value.is_list() || value.is_object()) {
       const EvaluatedValue all = BlockContents::value_of(value, scope);
       return has_mark(marks_of(all), ValueSymbol::mark) ? ValueSymbol::described(text_of_value(all))
@@ -104,8 +104,9 @@ class SymbolicContents : protected BlockContents {
   /// Returns the resource in `for_each = RESOURCE` or `count = length(RESOURCE)` of a resource.
   static BlockView leader_of(const ModuleInstance& module, const BlockView& block) {
     BlockView leader;
-    const ValueReader source = block.get("count") ? block.get("count") : block.get("for_each");
-    if (!source || block.row() != grammar::resource_block) return leader;
+    const ValueReader source =
+        block.get("count").exists() ? block.get("count") : block.get("for_each");
+    if (!source.exists() || block.row() != grammar::resource_block) return leader;
     with_syntax_of(source, false, [&](const SyntaxTree& tree) {
       SyntaxNode node = tree.root();
       if (node.kind() == SyntaxKind::call && node.text() == "length" && !node.empty())
@@ -197,7 +198,7 @@ class SymbolicContents : protected BlockContents {
     const std::string_view name = site.block.label(0);
     variables_.emplace(name);
     if (const auto given = deployment_->values.find(name);
-        given != deployment_->values.end() && given->second)
+        given != deployment_->values.end() && given->second.exists())
       return evaluate(site, given->second);
     const auto tag = deployment_->tags.find(name);
     const std::string type = type_of(site.block);
@@ -277,7 +278,7 @@ class SymbolicContents : protected BlockContents {
     std::string out = ValueSymbol::of_object(block_address_of(address)).as_string();
     if (block.row() != grammar::resource_block)
       return joined({out, text_in(block.get("version")), content_of(block, scope)});
-    if (block.get(name)) return out + text_of_value(value_of(block.get(name), scope));
+    if (block.get(name).exists()) return out + text_of_value(value_of(block.get(name), scope));
     // A computed value may change whenever the object does. Only a provider knows more.
     out += text_of_value(value_of(block.block("lifecycle").get("replace_triggered_by"), scope));
     const bool is_built_in_id = block.label(0) == data_resource_type && name == "id";

@@ -34,11 +34,11 @@ inline SharedValues shared_variable_files(
   std::erase_if(files, [&](const std::string& path) {
     if (file_kind(path) != FileKind::variables) return true;
     for (std::size_t end = 0; (end = path.find('/', end + 1)) != std::string::npos;) {
-      const Document& module = *load(path.substr(0, end));
+      const Document& module = load(path.substr(0, end)).partial();
       if (!declares_objects(module)) continue;
       if (FileName(std::string_view(path).substr(end + 1)).is_automatic()) return true;
       const Loaded file = load_file(top + path);
-      for (const ArgumentView& value : DocumentAccess::header(*file).arguments())
+      for (const ArgumentView& value : DocumentAccess::header(file.partial()).arguments())
         if (text::is_identifier(value.name) && module.find(joined({"var.", value.name})))
           return true;
     }
@@ -63,7 +63,7 @@ class OfferedValues {
  public:
   explicit OfferedValues(const RootVersion& version) {
     VariableSources& usual = by_file_[""] = version.values;
-    for (const BlockView& variable : (*version.directory)->variables())
+    for (const BlockView& variable : (*version.directory).partial().variables())
       usual.emplace(variable.label(0), variable.get("default"));
     const RootValues automatic(version.directory->files());
     for (const auto& [name, value] : automatic.all())
@@ -73,7 +73,7 @@ class OfferedValues {
     if (version.fetch_below) version.fetch_below({}, "*.tfvars*");
     // A root at `.` may be the top of a repository, so its subfolders, such as `build/`, are not
     // copied.
-    if (version.fetch_below && !(*version.directory)->variables().empty())
+    if (version.fetch_below && !(*version.directory).partial().variables().empty())
       version.path_in_project == "." ? version.fetch("*") : version.fetch_below("./", "*.json");
     const std::string& folder = version.directory->path();
     FileIndex& index = *version.index;
@@ -82,7 +82,8 @@ class OfferedValues {
       if (file_kind(path) == FileKind::variables && !name.is_automatic())
         add(path, joined({folder, "/", path}), index);
       if (name.suffixes == nullptr && path.ends_with(".json") && !usual.empty())
-        add_if_values(path, members_of(joined({folder, "/", path}), index), **version.directory);
+        add_if_values(path, members_of(joined({folder, "/", path}), index),
+                      version.directory->partial());
     }
     if (!version.shared_values) return;
     for (const auto& [name, path] : version.shared_values())
@@ -123,18 +124,18 @@ class OfferedValues {
     std::string usual;
     std::string out;
     for (const auto& [path, value] : of(variable)) {
-      const std::string text = value ? value.json() : "";
+      const std::string text = value.exists() ? value.json() : "";
       if (path.empty()) usual = text;
       if (path.empty() || text != usual) out += path + text;
     }
-    for (const ValueReader& value : hidden(variable)) out += value ? value.json() : "";
+    for (const ValueReader& value : hidden(variable)) out += value.exists() ? value.json() : "";
     return fingerprint(out);
   }
 
  private:
   void add(const std::string& name, const std::string& path, FileIndex& index) {
     std::optional<VariableSources>& known = index.values(path);
-    if (!known) known = values_in(*load_file(path));
+    if (!known) known = values_in(load_file(path).partial());
     by_file_[name] = *known;
   }
 
@@ -145,7 +146,8 @@ class OfferedValues {
     int error = 0;
     std::string text = read_file(path, error);
     if (text.find('{') >= text.find_first_of("[\"")) return known.emplace();
-    return known.emplace(values_in(*load(std::move(text), {.name = "values.tfvars.json"})));
+    return known.emplace(
+        values_in(load(std::move(text), {.name = "values.tfvars.json"}).partial()));
   }
 
   /// `-var-file` takes JSON under any name, and ignores other keys. So a file counts if at least

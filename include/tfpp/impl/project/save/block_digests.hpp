@@ -63,11 +63,11 @@ class RootDigester {
 
   RootDigester(RootVersion version, std::optional<std::string> output)
       : version_(std::move(version)), output_(std::move(output)) {
-    for (const BlockView& variable : (*version_.directory)->variables()) {
+    for (const BlockView& variable : (*version_.directory).partial().variables()) {
       const std::string name(variable.label(0));
       const ValueReader usual = variable.get("default");
       if (is_secret_variable(variable)) secret_defaults_[name] = usual;
-      open_.tags[name] = usual && !is_secret_variable(variable) ? usual.json() : "";
+      open_.tags[name] = usual.exists() && !is_secret_variable(variable) ? usual.json() : "";
     }
   }
 
@@ -171,7 +171,7 @@ class RootDigester {
   std::map<std::string, std::string> effects_of(const VariableSources& values) {
     std::map<std::string, std::string> effects;
     for (const auto& [name, value] : values) {
-      if (!value || !deciding_.contains(name)) continue;
+      if (!value.exists() || !deciding_.contains(name)) continue;
       const bool is_secret = secret_defaults_.contains(name);
       const auto recordable = is_secret ? &Description::addresses : &Description::digest;
       Deployment one = open_;

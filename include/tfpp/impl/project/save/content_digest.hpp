@@ -18,13 +18,15 @@ class ContentDigest {
  public:
   /// Returns an empty string if the file could not be loaded in full.
   static std::string of(const Loaded& file) {
-    if (!DocumentAccess::loss(*file).empty()) return {};
-    ContentDigest digest(*file, static_cast<bool>(file));
-    if (digest.may_have_number_key_ && DocumentAccess::source(*file).syntax == Syntax::native) {
-      Source source = DocumentAccess::source(*file);
+    if (!DocumentAccess::loss(file.partial()).empty()) return {};
+    ContentDigest digest(file.partial(), static_cast<bool>(file));
+    if (digest.may_have_number_key_ &&
+        DocumentAccess::source(file.partial()).syntax == Syntax::native) {
+      Source source = DocumentAccess::source(file.partial());
       source.keeps_number_keys = true;
-      const Loaded again = load_source(std::move(source), file->kind(), /*is_override=*/true);
-      digest = ContentDigest(*again, static_cast<bool>(file));
+      const Loaded again =
+          load_source(std::move(source), file.partial().kind(), /*is_override=*/true);
+      digest = ContentDigest(again.partial(), static_cast<bool>(file));
     }
     return fingerprint(digest.form_);
   }

@@ -117,11 +117,12 @@ class DeletedFiles {
   /// its old address. A file with errors or without blocks is one thing.
   static Names names_in(const std::string& path, const FileText& content) {
     const Loaded file = load(content.str(), {.name = path});
-    if (file && file->kind() == FileKind::variables) return values_in(path, *file);
-    if (!file || file->blocks().empty()) return {content.digest()};
+    if (file && file.partial().kind() == FileKind::variables)
+      return values_in(path, file.partial());
+    if (!file || file.partial().blocks().empty()) return {content.digest()};
     const std::string_view kind = is_override_name(path) ? "override " : "";
     Names out;
-    for (const BlockView& block : file->blocks()) {
+    for (const BlockView& block : file.partial().blocks()) {
       const auto address = [&](std::string_view name) {
         return block.get(name).try_as<std::string>().value_or("");
       };

@@ -163,9 +163,10 @@ class EditRecorder {
   void require_save(const std::string& root, const std::string& block) {
     const std::string name = outermost(block);
     const BlockView own =
-        name.empty() ? BlockView() : change_.after().files().load(root)->find(name);
-    if (is_generated(root) || (own && own.row() == grammar::module_block) || own.get("count") ||
-        own.get("for_each") || own.get(replacement_trigger))
+        name.empty() ? BlockView() : change_.after().files().load(root).partial().find(name);
+    if (is_generated(root) || (own && own.row() == grammar::module_block) ||
+        own.get("count").exists() || own.get("for_each").exists() ||
+        own.get(replacement_trigger).exists())
       out_.findings.unrecorded.insert(joined({block, " in ", root}));
   }
 

@@ -68,7 +68,7 @@ class ExchangedBlocks {
 
   static void add_file(Files& files, const std::string& path, const FileText& text) {
     if (!FileName(path).is_configuration()) return;
-    if (const Loaded file = load(text.str(), {.name = path})) files.emplace(path, *file);
+    if (const Loaded file = load(text.str(), {.name = path})) files.emplace(path, file.partial());
   }
 
   /// Returns what a block declares, and another block of its module may not.

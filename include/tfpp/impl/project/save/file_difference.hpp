@@ -26,9 +26,9 @@ class FileDifferences {
       if (!may_declare(path)) secrets_.add_data(prefix_ + path, content.text.str());
     for (const auto& [path, content] : files)
       if (may_declare(path))
-        secrets_.add_file(prefix_ + path, *load(content.text.str(), {.name = path}));
+        secrets_.add_file(prefix_ + path, load(content.text.str(), {.name = path}).partial());
     for_each_file_below(prefix_, [&](const std::string& path) {
-      if (may_declare(path)) secrets_.add_file(prefix_ + path, *load_file(prefix_ + path));
+      if (may_declare(path)) secrets_.add_file(prefix_ + path, load_file(prefix_ + path).partial());
     });
   }
 
@@ -48,8 +48,8 @@ class FileDifferences {
         return "it starts with a byte order mark; save the file as UTF-8 without one\n";
     }
     if (!old_file || !new_file) return std::string(lines_not_shown);
-    const Report report =
-        secrets_.report(prefix_ + path, *old_file, *new_file, /*with_comments=*/true);
+    const Report report = secrets_.report(prefix_ + path, old_file.partial(), new_file.partial(),
+                                          /*with_comments=*/true);
     if (!report.empty()) return report_lines(report);
     return secrets_.may_show(prefix_ + path, new_file) ? by_line(before, after)
                                                        : std::string(lines_not_shown);

@@ -142,7 +142,7 @@ class FolderPreview {
     const LoadedDirectory& loaded =
         loaded_.emplace(real, load_directory(copy_of(real), {.target = context_.target}))
             .first->second;
-    for (const BlockView& call : loaded->blocks(grammar::module_block.name)) {
+    for (const BlockView& call : loaded.partial().blocks(grammar::module_block.name)) {
       const std::string_view source = text_in(call.get("source"));
       if (is_local_source(source) && loaded_.size() < most_folders)
         load_real(*called_.insert(below(real, local_source_path(source))).first);

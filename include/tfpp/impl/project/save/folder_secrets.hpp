@@ -86,9 +86,9 @@ class FolderSecrets {
   /// Returns whether a message may show the lines of a Terraform file as they are written.
   bool may_show(const std::string& path, const Loaded& file) {
     index_.forget_shown();
-    add(path, *file, /*is_shown=*/true);
+    add(path, file.partial(), /*is_shown=*/true);
     return file && index().nodes().nodes.empty() &&
-           (file->locals().empty() || !index().all().lacks_local());
+           (file.partial().locals().empty() || !index().all().lacks_local());
   }
 
   /// Returns whether a message may show a line of any other file, such as a script.
@@ -169,7 +169,7 @@ class FolderSecrets {
       system::for_each_entry(folder, [&](std::string_view name) {
         const std::string path = joined({folder, name});
         if (FileName(name).is_configuration() && system::type_of(path) != system::FileType::other)
-          add_file(path, *load_file(path));
+          add_file(path, load_file(path).partial());
       });
     }
     if (undeclared_ == UndeclaredInputs::hidden) index_.hide_undeclared_inputs();

@@ -239,7 +239,8 @@ class FolderUpdate {
     }
     const Loaded found = load(edited.str(), {.name = path, .schemas = schemas_});
     const Loaded wanted = load(content->text.str(), {.name = path, .schemas = schemas_});
-    return found && wanted && equal_documents(*found, *wanted, /*with_comments=*/true);
+    return found && wanted &&
+           equal_documents(found.partial(), wanted.partial(), /*with_comments=*/true);
   }
 
   FileDifferences& differences() {

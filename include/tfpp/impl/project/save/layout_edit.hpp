@@ -39,8 +39,9 @@ class LayoutEdit {
     const auto edit = [&](const Document& it) -> std::optional<Result> {
       const FileText edited(rewrite_saved(path_, old, it, options_));
       Loaded result = loaded(edited.str());
-      if (!DocumentAccess::loss(*result).empty() || (!result && loaded(fresh.str()))) return {};
-      if (!are_equal(*result, it) && !are_alike(*result, it)) return {};
+      if (!DocumentAccess::loss(result.partial()).empty() || (!result && loaded(fresh.str())))
+        return {};
+      if (!are_equal(result.partial(), it) && !are_alike(result.partial(), it)) return {};
       return Result{edited, std::move(result)};
     };
     if (file_syntax(path_) == Syntax::json) return Access::with(options_.schemas, document, edit);
@@ -63,8 +64,10 @@ class LayoutEdit {
     const std::string first = text_in_syntax(a, options, file_syntax(path_));
     const std::string second = text_in_syntax(b, options, file_syntax(path_));
     // Trimming also changes heredocs, so the values are compared without it.
-    return equal_documents(*loaded(first), *loaded(second), /*with_comments=*/false) &&
-           are_equal(*loaded(without_final_spaces(first)), *loaded(without_final_spaces(second)));
+    return equal_documents(loaded(first).partial(), loaded(second).partial(),
+                           /*with_comments=*/false) &&
+           are_equal(loaded(without_final_spaces(first)).partial(),
+                     loaded(without_final_spaces(second)).partial());
   }
 
   static std::string without_final_spaces(std::string_view text) {

@@ -68,10 +68,10 @@ struct Manifest {
       fail({"cannot read the manifest ", path, ": ", reason,
             " Restore it, because it has the recorded moves."});
     };
-    if (!json && has_conflict(*text))
+    if (!json.exists() && has_conflict(*text))
       fail({"cannot read the manifest ", text::printable(path),
             ": it has a merge conflict. Run the generator, which prints the steps."});
-    if (!json) reject(problems[0].detail);
+    if (!json.exists()) reject(problems[0].detail);
     const auto version = count_in(json, "version");
     if ((version != 1 && version != 2) || !json["files"].is_object())
       reject("Its format is unknown; a later release may have written it.");
@@ -177,7 +177,7 @@ struct Manifest {
 
   template <class T>
   static ByRoot<T> table_in(const JsonValue& json, std::string_view name) {
-    return json[name] ? json[name].as<ByRoot<T>>() : ByRoot<T>();
+    return json[name].exists() ? json[name].as<ByRoot<T>>() : ByRoot<T>();
   }
 
   static std::vector<RecordedMove> moves_in(const ValueReader& list) {

@@ -43,7 +43,7 @@ struct MoveInModule {
     MoveInModule out = *this;
     while (out.from.steps.size() > 1 && out.to.steps.size() > 1 &&
            out.from.steps.front() == out.to.steps.front()) {
-      const BlockView call = files.load(out.folder)->find(out.to.steps.front().name);
+      const BlockView call = files.load(out.folder).partial().find(out.to.steps.front().name);
       const std::string_view source = text_in(call.get("source"));
       if (!is_local_source(source)) break;
       out.folder = called_folder(out.folder, source);

@@ -189,7 +189,7 @@ class MoveRecorder {
     const LoadedDirectory& previous = *last.directory;
     const Inventory after(next);
     std::optional<Inventory> old;
-    if (previous && !previous->empty()) old.emplace(last);
+    if (previous && !previous.partial().empty()) old.emplace(last);
     const Inventory& before = old ? *old : after;
     // Terraform implies a move only from the latest address, and only if no block names it.
     const MoveFinder finder(before, after,
@@ -240,7 +240,7 @@ class MoveRecorder {
     const auto generates = [&](ProjectVersion& version) {
       return version.generated_steps(root, *block) != 0;
     };
-    return block && after_.files().load(root)->find(block->steps.front().name) &&
+    return block && after_.files().load(root).partial().find(block->steps.front().name) &&
            !generates(before_) && std::ranges::none_of(change_.sides(), generates);
   }
 

@@ -54,7 +54,7 @@ struct MovedFile {
     for (const char side : {'<', '='}) {
       const Loaded file = load(side_of_conflict(text, side));
       has_errors = has_errors || !file;
-      for (const BlockView& block : file->blocks()) {
+      for (const BlockView& block : file.partial().blocks()) {
         RecordedMove move{{block.get("from").try_as<std::string>().value_or(""),
                            block.get("to").try_as<std::string>().value_or(""), "added by hand"},
                           root,

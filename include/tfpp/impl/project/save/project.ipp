@@ -75,7 +75,7 @@ TFPP_INLINE SaveOutcome save_project(const Project& project, const std::string& 
   if (system::type_of(folder) != system::FileType::missing) lock.emplace(folder, options.dry_run);
   auto reader = std::make_shared<FolderReader>(folder);
   Assembly assembly(project.roots(), project.modules(), Access::own_files(project),
-                    options.write.target, reader);
+                    options.write.target, reader, !Access::own_files(project).saved_in.empty());
   if (!lock) require_own_states(assembly.backends(), folder);
   assembly.reject_mistakes(options.write.schemas);
   FileContents files = assembly.render(options.write, options.source_map);

@@ -123,7 +123,7 @@ class ProjectChange {
   /// that is yet to be saved, or is gone.
   bool holds_only_settings(const std::string& folder) {
     const LoadedDirectory& module = after_.files().load(folder);
-    if (declares_objects(*module) || !module->outputs().empty()) return false;
+    if (declares_objects(module.partial()) || !module.partial().outputs().empty()) return false;
     return std::ranges::none_of(files_below(module.path()), [](const std::string& name) {
       const FileName file(name);
       return file.is_configuration() && file.suffixes->is_opentofu;

@@ -92,7 +92,7 @@ class ProjectVersion {
           (saved_.history().states.empty() || saved_.history().states.contains(path) ||
            !files_.is_called(path)) &&
           (files_.folders().contains(path) || state_of(path).has_local_state() ||
-           declares_objects(*found)))
+           declares_objects(found.partial())))
         add_root(path);
     }
 
@@ -137,7 +137,7 @@ class ProjectVersion {
                saved_.is_generated(path_in(root, file.path.substr(file.path.rfind('/') + 1)));
       });
       if (step.is_module())
-        root = called_folder(root, text_in(module->find(step.name).get("source")));
+        root = called_folder(root, text_in(module.partial().find(step.name).get("source")));
     }
     return count;
   }
@@ -183,7 +183,7 @@ class ProjectVersion {
 
   [[nodiscard]] State state_of(const std::string& path) {
     const auto has = [&](std::string_view name) { return saved_.has(path_in(path, name)); };
-    const RootState state(*files_.load(path), target_, path);
+    const RootState state(files_.load(path).partial(), target_, path);
     const RootVersion version = root(path);
     State out{.files = backend_files_of(state, version),
               .has_backend = state.has_backend(),

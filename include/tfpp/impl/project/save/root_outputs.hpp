@@ -104,10 +104,10 @@ class RootOutputs {
       return std::string();
     };
     const LoadedDirectory& module = *version.directory;
-    if (module && !module->outputs(name.empty() ? "*" : name).empty()) {
+    if (module && !module.partial().outputs(name.empty() ? "*" : name).empty()) {
       // A reader gets the outputs of whichever root has the state that it names.
       const std::string place =
-          fingerprint(RootState(*module, version.target, path).place(version).key);
+          fingerprint(RootState(module.partial(), version.target, path).place(version).key);
       out.description = place + described_output(version, name);
       const auto read_nothing = [](std::string_view, std::string_view) { return RootDigests(); };
       out.digests = RootDigester::digests_of(version, read_nothing, name);

@@ -96,7 +96,7 @@ class SaveDiff {
   static std::optional<Document> document_in(const std::string& path, const std::string& text) {
     if (text.starts_with(text::byte_order_mark) || is_state_text(text)) return std::nullopt;
     Loaded loaded = load(text, {.name = path});
-    return loaded ? std::optional(*std::move(loaded)) : std::nullopt;
+    return loaded ? std::optional(std::move(loaded).partial()) : std::nullopt;
   }
 
   /// Returns the sections of those among `indexes` whose meaning changes.
@@ -135,7 +135,7 @@ class SaveDiff {
       const auto written = files_.find(path);
       Loaded other = written == files_.end() ? load_file(prefix_ + path)
                                              : load(written->second.text.str(), {.name = path});
-      compared.others.push_back(&documents.emplace_back(*std::move(other)));
+      compared.others.push_back(&documents.emplace_back(std::move(other).partial()));
     }
 
     Report report = differences().of(*compared_paths.begin(), compared);

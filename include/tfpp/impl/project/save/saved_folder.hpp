@@ -257,7 +257,7 @@ class SavedFolder {
       return one.severity != Severity::error || one.violates(rules::duplicate_declaration);
     };
     if (file || !std::ranges::all_of(file.diagnostics(), is_repetition)) return FileText(text);
-    Document once = *file;
+    Document once = file.partial();
     std::set<std::string> seen;
     erase_where(once, [&](const BlockView& block) {
       return block.label_count() != 0 && !seen.insert(block.address()).second;

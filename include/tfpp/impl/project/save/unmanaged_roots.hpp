@@ -191,8 +191,9 @@ class UnmanagedRoots {
     ProjectVersion& after = change().after();
     for (const auto& [folder, place] : change().damaged()) warn_of_unread(folder, place);
     for (const std::string& root : after.hand_written())
-      all_states_.add_root(states_.emplace_back(*after.files().load(root), target_, root).backend(),
-                           /*is_own=*/false);
+      all_states_.add_root(
+          states_.emplace_back(after.files().load(root).partial(), target_, root).backend(),
+          /*is_own=*/false);
     if (!states_.empty() && (saved_.has_lost_report() || saved_.is_mixed()))
       warn(
           "the previous save ended before it could report; read the plans of the hand-written "

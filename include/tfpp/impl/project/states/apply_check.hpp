@@ -158,7 +158,7 @@ class ApplyCheck {
     if (system::type_of(path) == system::FileType::missing) return;
     Diagnostics problems;
     const JsonValue record = parse_json_object(contents_of(path), path, problems);
-    if (!record)
+    if (!record.exists())
       reject({"cannot read what init recorded in ", path, "; set InitOptions::reconfigure"});
     if (text_in(record["backend"]["type"]) != backend.type()) return;
     for (const ObjectMember& setting : record["backend"]["config"].members()) {

@@ -61,8 +61,8 @@ class RemoteState {
       settings.set(name, value_of(name, value));
       return;
     }
-    const ValueReader body = value.is_list() ? value[0] : value;
-    if (!body || has_token(body["web_identity_token"])) return;
+    const ValueReader body = value.is_list() ? if_literal(value)[0] : value;
+    if (!body.exists() || has_token(if_literal(body)["web_identity_token"])) return;
     if (!body.is_object()) reject({"its setting ", name, " is not an object"});
     Object members;
     for (const ObjectMember& member : body.members()) add(members, member.name, member.value);
@@ -146,8 +146,9 @@ class RemoteState {
                 "; set it in the configuration, not with -backend-config"});
     }
     const ValueReader workspaces = settings["workspaces"];
-    if (type_ == "remote" && (workspaces["name"].is_null() || !workspaces["prefix"].is_null() ||
-                              !workspaces["tags"].is_null()))
+    if (type_ == "remote" &&
+        (if_literal(workspaces)["name"].is_null() || !if_literal(workspaces)["prefix"].is_null() ||
+         !if_literal(workspaces)["tags"].is_null()))
       reject(
           {"it does not name a single workspace; set workspaces.name, without tags or a prefix"});
   }

@@ -48,8 +48,9 @@ inline std::vector<Document> configuration_of(const FolderContent& folder,
   std::vector<Document> documents;
   for (const std::string& name : configuration_names(folder, target)) {
     const Document* const built = find_document(folder, name);
-    documents.push_back(built != nullptr ? *built
-                                         : *load(folder.files.at(name).text.str(), {.name = name}));
+    documents.push_back(built != nullptr
+                            ? *built
+                            : load(folder.files.at(name).text.str(), {.name = name}).partial());
   }
   return documents;
 }
@@ -70,8 +71,8 @@ class RootBackend {
         search(name, *built);
         continue;
       }
-      const auto loaded =
-          std::make_shared<const Document>(*load(root.files.at(name).text.str(), {.name = name}));
+      const auto loaded = std::make_shared<const Document>(
+          load(root.files.at(name).text.str(), {.name = name}).partial());
       if (search(name, *loaded)) loaded_ = loaded;
     }
   }

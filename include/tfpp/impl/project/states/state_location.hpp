@@ -56,7 +56,7 @@ class BackendSettings {
         path.ends_with(".json")
             ? load(joined({R"({"terraform": {"backend": {"b": )", body, "}}}"}))
             : load(joined({"terraform {\nbackend \"b\" {\n", body, "\n}\n}\n"}), {.name = "b.tf"});
-    for (const BlockView& block : file->blocks(grammar::terraform_block.name))
+    for (const BlockView& block : file.partial().blocks(grammar::terraform_block.name))
       override_with(block.block("backend"));
     return file ? std::string() : file.diagnostics()[0].summary;
   }
@@ -72,7 +72,8 @@ class BackendSettings {
         add(joined({name, ".", member.name}), member.value);
     } else if (value.is_list() && (value[0].is_object() || value.size() == 1)) {
       add(name, value[0]);
-    } else if (backend_->is_expression(value) || (value && holds_expression(node_of(value)))) {
+    } else if (backend_->is_expression(value) ||
+               (value.exists() && holds_expression(node_of(value)))) {
       values_[name] = std::nullopt;
       if (is_credential(backend_->type(), name, {})) return;
       const bool is_template = value.is_string() && parse_template(value.as_string()).ok();

@@ -84,7 +84,7 @@ class TemplateInputs {
 
   static EvaluatedValue unknown_value_of(const BlockView& variable) {
     EvaluatedValue value;
-    if (const ValueReader type = variable.get("type"))
+    if (const ValueReader type = variable.get("type"); type.exists())
       value = EvaluatedValue::unknown(TypeConstraint(type.as_type()).type().without_optional());
     if (!variable.get("nullable").value_or(true)) value = value.never_null();
     return with_marks(value, marks_of(variable));
@@ -126,7 +126,7 @@ class TemplateInputs {
       const bool stays = marks_of(variable) != EvaluatedMarks::none ||
                          explicitly_kept_.contains(address_of(variable));
       if (stays || variables_.find(variable.label(0)) != nullptr) continue;
-      if (variable.get("default")) {
+      if (variable.get("default").exists()) {
         variables_.add_default(variable);
       } else {
         missing += joined({missing.empty() ? "" : ", ", address_of(variable)});

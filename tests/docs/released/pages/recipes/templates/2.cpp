@@ -28,7 +28,7 @@ struct Label { std::string label; };
 const LoadedValue file = load_value("audit.json");
 const std::string label = file.as<Label>({.ignore_unknown_keys = true}).label;
 Document audit = render_template(model, file.as<Object>().set("label", std::nullopt));
-audit.rename("aws_sqs_queue.main", "aws_sqs_queue." + label);
+audit.rename("aws_sqs_queue.main", "aws_sqs_queue." + label, {.moved = false});
 std::cout << to_hcl(audit);
 } else if (std::getenv("BLOCK_13")) {
 const Document teams = load_file("teams.tf").value();
@@ -41,7 +41,7 @@ app.edit<Module>("module.app", [](Module& call) {
 std::cout << to_hcl(app);
 } else if (std::getenv("BLOCK_18")) {
 Document ported = render_template(model, {{"name", "jobs"}, {"retries", 5}});
-remove_single_counts(ported, {.moved = true});
+ported.add(Moved("aws_sqs_queue.failed", "aws_sqs_queue.failed[0]"));
 std::cout << ported.at("aws_sqs_queue.failed").has("count") << '\n';
 }
 }
