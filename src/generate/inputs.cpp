@@ -202,7 +202,7 @@ tfpp::Schemas Inputs::schemas() {
     const tfpp::LoadedSchemas loaded = tfpp::load_schemas(path);
     if (!loaded)
       fail_with_report({"cannot load the schemas from ", path}, loaded.diagnostics().text());
-    all.add(*loaded);
+    all.add(loaded.partial());
     note_read(path);
   }
   if (options_.provider.empty()) return all;
