@@ -104,7 +104,8 @@ BOOST_AUTO_TEST_CASE(no_command_skips_tofu_files_in_silence) {
         "tfpp gen module ./m --name m -o out",
         "echo '{\"provider_schemas\": {}}' >s.json; tfpp schema diff s.json s.json --used-by m"}) {
     const ProcessResult result = box.run(script);
-    BOOST_TEST(result.status == 0, script << result.err);
+    const bool checks_directory = has(script, "check") && !has(script, "x.tf");
+    BOOST_TEST(result.status == (checks_directory ? 1 : 0), script << result.err);
     BOOST_TEST(count_of(result.out + result.err, "main.tofu:1:1: warning") == 1U, script);
   }
   BOOST_TEST(box.run("tfpp check --error ignored-file m").status == 1);

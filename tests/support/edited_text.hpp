@@ -39,7 +39,7 @@ namespace tfpp_test {
   using tfpp::detail::DocumentAccess;
   const std::string text = without_space(after);
   const tfpp::Loaded original = tfpp::load(before, options);
-  tfpp::Document document = *tfpp::load(text, options);
+  tfpp::Document document = tfpp::load(text, options).partial();
   const auto words = [](std::string_view json) {
     std::vector<std::string_view> out;
     for (const auto& token : tfpp::detail::scan_json(json).tokens)
@@ -71,7 +71,7 @@ namespace tfpp_test {
              static_cast<std::uint32_t>(origin));
   }
   DocumentAccess::tree(document) = tree;
-  DocumentAccess::source(document) = DocumentAccess::source(*original);
+  DocumentAccess::source(document) = DocumentAccess::source(original.partial());
   return document;
 }
 

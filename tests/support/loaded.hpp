@@ -13,7 +13,7 @@ namespace tfpp_test {
 [[nodiscard]] inline tfpp::Document loaded(std::string_view text) {
   tfpp::LoadOptions options;
   options.override_file = true;
-  return *load(std::string(text), options);
+  return load(std::string(text), options).partial();
 }
 
 }  // namespace tfpp_test

@@ -12,7 +12,8 @@ namespace tfpp_test {
 
 /// Plans a file in native syntax.
 inline tfpp::Plan plan_of(std::string_view native, const tfpp::OfflineOptions& options = {}) {
-  return tfpp::plan_offline(*tfpp::load(std::string(native), {.name = "main.tf"}), options);
+  return tfpp::plan_offline(tfpp::load(std::string(native), {.name = "main.tf"}).partial(),
+                            options);
 }
 
 /// Plans a directory with these files.

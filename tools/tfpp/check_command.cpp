@@ -136,7 +136,11 @@ class CheckRun {
     for (const tfpp::LoadedFile& file : loaded.files()) paths.erase(file.path);
     for (const tfpp::Diagnostic& diagnostic : loaded.diagnostics())
       paths.erase(diagnostic.range.file);
-    for (const std::string& path : paths) found.add(outside_of_module(path, options));
+    for (const std::string& path : paths) {
+      const tfpp::Diagnostics own = outside_of_module(path, options);
+      has_gaps_ = has_gaps_ || skips_file(own);
+      found.add(own);
+    }
     add(found);
   }
 
@@ -144,7 +148,7 @@ class CheckRun {
     return options_.target;
   }
   [[nodiscard]] const tfpp::Diagnostics& found() const noexcept { return found_; }
-  /// Returns whether there is no error, and no note says that a part of a directory was skipped.
+  /// Returns whether there is no error, and nothing that was asked for was skipped.
   [[nodiscard]] bool has_passed() const noexcept { return !found_.has_errors() && !has_gaps_; }
   /// Returns the directories that hold no module.
   [[nodiscard]] const std::vector<std::string>& empty_directories() const noexcept {
@@ -226,8 +230,14 @@ class CheckRun {
     return tfpp::detail::enabled(out, options);
   }
 
+  static bool skips_file(const tfpp::Diagnostics& diagnostics) {
+    return std::ranges::any_of(diagnostics, [](const tfpp::Diagnostic& one) {
+      return one.violates(tfpp::rules::ignored_file);
+    });
+  }
+
   void add_of_module(const tfpp::Diagnostics& diagnostics) {
-    has_gaps_ = has_gaps_ || !diagnostics.notes().empty();
+    has_gaps_ = has_gaps_ || !diagnostics.notes().empty() || skips_file(diagnostics);
     add(diagnostics);
   }
 

@@ -79,7 +79,11 @@ std::string formatted(const std::string& name, const std::string& text,
   }
   load_options.target = options.target;
   const tfpp::Loaded loaded = tfpp::load(text, load_options);
-  if (!loaded) {
+  // Writing the file would replace the bytes that are not UTF-8.
+  const auto loses_text = [](const tfpp::Diagnostic& one) {
+    return one.violates(tfpp::rules::invalid_unicode);
+  };
+  if (!loaded || std::ranges::any_of(loaded.diagnostics(), loses_text)) {
     print(std::cerr, loaded.diagnostics());
     throw CommandError(load_options.name + " has errors and was not formatted");
   }

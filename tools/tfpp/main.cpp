@@ -18,7 +18,7 @@ using namespace tfpp_command;
 constexpr const char* epilogue =
     "Exit codes:\n"
     "  0  success, possibly with warnings\n"
-    "  1  errors, differences or unformatted files were found\n"
+    "  1  errors, differences or unformatted files were found, or a part was not checked\n"
     "  2  invalid usage, or the input could not be read, converted or written\n\n"
     "Terminal output is colored unless NO_COLOR is set.\n"
     "The path `-` means standard input, or standard output after -o.";

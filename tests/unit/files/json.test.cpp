@@ -95,7 +95,7 @@ BOOST_AUTO_TEST_CASE(rejects_values_that_boost_json_cannot_represent) {
         "an expression has no value before Terraform evaluates it; a value for "
         "Boost.JSON must not contain expressions");
   fails(raw("a ${b}"),
-        "the expression `a ${b}` has no value before Terraform evaluates it; a value for "
+        "an expression has no value before Terraform evaluates it; a value for "
         "Boost.JSON must not contain expressions");
   BOOST_TEST(back(raw("plain")) == R"("plain")");
   fails(number("1e400"), "the number 1e400 does not fit a double, so Boost.JSON cannot store it");
@@ -138,7 +138,7 @@ BOOST_AUTO_TEST_CASE(a_repeated_key_is_not_dropped_from_the_tree) {
   const Document doc = load(R"({"locals": {"m": {"${var.a}": 1, "${var.a}": 2}}})").partial();
   BOOST_TEST(rejects([&] { return boost::json::value_from(doc); }, {"twice", "to_json"}));
   const Document nested =
-      load(R"({"resource": {"a_b": {"c": {"s": {"r": {}, "r": {}}}}}})").partial();
+      load(R"({"resource": {"a_b": {"c": {"s": {"r": 1, "r": 2, "a b": 3}}}}})").partial();
   BOOST_TEST(
       rejects([&] { return boost::json::value_from(nested.at("a_b.c").get("s")); }, {"twice"}));
 }

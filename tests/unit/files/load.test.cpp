@@ -535,7 +535,8 @@ BOOST_AUTO_TEST_CASE(invalid_utf8_is_repaired_wherever_it_occurs) {
           filled.replace(at, 1, character);
         const Loaded loaded = load(filled);
         std::string out = to_json(loaded.partial(), compact);
-        for (const tfpp::Diagnostic& one : loaded.diagnostics()) out += one.summary + one.detail;
+        for (const tfpp::Diagnostic& one : loaded.diagnostics())
+          if (one.rule != "invalid-unicode") out += one.summary + one.detail;
         return out;
       };
       for (const std::string_view invalid : {"\xFF", "\x80", "\xC3"})

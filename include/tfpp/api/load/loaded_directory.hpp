@@ -46,13 +46,14 @@ class LoadedDirectory {
   /// files. A header that several files share appears once.
   ///
   /// If a `.tofu` file was skipped, the document is incomplete; see `Loaded::partial`.
-  /// @throws Error with the text of the diagnostics if there are errors.
+  /// @throws Error with the text of the diagnostics if there are errors. Also if the directory has
+  ///   no Terraform files.
   [[nodiscard]] const Document& value() const& TFPP_LIFETIMEBOUND {
-    detail::reject_errors(diagnostics_);
+    require_module();
     return module_;
   }
   [[nodiscard]] Document value() && {
-    detail::reject_errors(diagnostics_);
+    require_module();
     return std::move(module_);
   }
   /// Returns `value()`.
@@ -81,6 +82,8 @@ class LoadedDirectory {
   }
 
  private:
+  void require_module() const;
+
   std::string path_;
   Document module_;
   std::vector<LoadedFile> files_;

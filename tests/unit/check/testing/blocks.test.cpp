@@ -136,7 +136,7 @@ BOOST_AUTO_TEST_CASE(reach_nested_blocks_loaded_or_built) {
                std::string::npos);
     BOOST_TEST(web(with("lifecycle", Object{{"prevent_destroy", true}}))
                    .message()
-                   .ends_with("\n  lifecycle.ignore_changes: expected nothing, found [\"tags\"] "
+                   .ends_with("  lifecycle.ignore_changes: expected nothing, found [\"tags\"] "
                               "(use superset, or exactly)"));
     BOOST_TEST(
         web(with("provisioner.remote-exec.script", "make"))

@@ -146,10 +146,11 @@ BOOST_AUTO_TEST_CASE(a_file_that_was_not_read_fails_every_predicate) {
   const std::filesystem::path& path = directory.path();
   for (const Verdict& verdict :
        {none(path, resources()), has_output(path, "o"), references(path, "*", "*"),
-        round_trips(path), checks_clean(path), matches_golden(path, path / "a.tf.json")}) {
+        round_trips(path), matches_golden(path, path / "a.tf.json")}) {
     BOOST_TEST(verdict.undecided());
     BOOST_TEST(says(verdict.message(), {"main.tofu"}));
   }
+  BOOST_TEST(!static_cast<bool>(checks_clean(path)));
   BOOST_TEST(has_resource(load_directory(path, {.target = target(opentofu, "1.11")}), "t.x"));
 }
 

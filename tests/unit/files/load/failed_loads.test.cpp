@@ -64,6 +64,14 @@ BOOST_AUTO_TEST_CASE(a_named_file_is_recognized_in_any_case_but_a_directory_skip
   BOOST_TEST(load_directory(folder.path()).files().empty());
 }
 
+BOOST_AUTO_TEST_CASE(a_directory_without_terraform_files_gives_no_document) {
+  const tfpp_test::ScratchDirectory folder;
+  folder.write({{"notes.txt", ""}});
+  const LoadedDirectory loaded = load_directory(folder.path());
+  BOOST_TEST(tfpp_test::rejects([&] { return *loaded; }, {"no Terraform files", "partial()"}));
+  BOOST_TEST(loaded.partial().empty());
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace failed_loads_tests

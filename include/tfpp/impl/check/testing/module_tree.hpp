@@ -100,7 +100,8 @@ class ModuleTree {
   static std::string problem_of(const ModuleFolder& folder) {
     for (const Diagnostic& diagnostic : folder.diagnostics()) {
       if (diagnostic.severity == Severity::error)
-        return joined({diagnostic.range.file, " does not load: ", diagnostic.summary});
+        return joined({diagnostic.range.file, " does not load: ", diagnostic.summary, " in line ",
+                       std::to_string(diagnostic.range.start.line)});
       if (diagnostic.violates(rules::ignored_file))
         return joined({diagnostic.range.file, " was not read; choose OpenTofu as the target"});
     }

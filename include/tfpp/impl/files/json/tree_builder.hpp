@@ -67,7 +67,7 @@ class BoostJsonBuilder final : public ValueSink {
   void key(std::string_view name, bool is_raw) override {
     if (is_raw &&
         (name.find("${") != std::string_view::npos || name.find("%{") != std::string_view::npos))
-      fail_expression_in_json(name);
+      fail_expression_in_json();
     if (!keys_.back().emplace(name).second) {
       fail({"the key \"", name,
             "\" appears twice in one object, and Boost.JSON would drop one of its values; join the "
@@ -75,7 +75,7 @@ class BoostJsonBuilder final : public ValueSink {
     }
     stack_.push_key({name.data(), name.size()});
   }
-  void key(ExprView name) override { fail_expression_in_json(name.text); }
+  void key(ExprView /*name*/) override { fail_expression_in_json(); }
   void end_object() override {
     keys_.pop_back();
     const std::size_t size = take_size();

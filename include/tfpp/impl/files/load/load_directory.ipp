@@ -66,4 +66,12 @@ TFPP_INLINE LoadedDirectory::LoadedDirectory(std::string path, Document module,
       files_(std::move(files)),
       diagnostics_(std::move(diagnostics)) {}
 
+TFPP_INLINE void LoadedDirectory::require_module() const {
+  detail::reject_errors(diagnostics_);
+  if (files_.empty())
+    detail::fail({"the directory ", path_,
+                  " has no Terraform files that were read; correct the path or the target, or "
+                  "call partial() if it may be empty"});
+}
+
 }  // namespace tfpp

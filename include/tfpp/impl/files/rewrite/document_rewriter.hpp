@@ -8,6 +8,8 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
+#include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -36,7 +38,8 @@ class DocumentRewriter {
     for (const ItemRef item : tape_of(before_.document).items()) items.push_back(item);
     const BodyPlaces places(layout, 0, items);
     std::vector<ChangedItem> after = items_after(document);
-    if (is_loaded) match_by_origin(places, after);
+    if (!is_loaded && before_.needs_reading) take_origins_by_address(after);
+    if (is_loaded || before_.needs_reading) match_by_origin(places, after, is_loaded);
     if (!places.is_complete() || !reload_changes(document, after))
       return write_from_scratch(document, out);
     JsonEditor editor(layout);
@@ -103,8 +106,25 @@ class DocumentRewriter {
     return id;
   }
 
+  /// Writing a block with a repeated key changes its spelling, so it is compared as it is loaded.
+  void take_origins_by_address(const std::vector<ChangedItem>& after) {
+    std::map<std::string, std::uint32_t> origins;
+    for (const BlockTree::Entry& entry : tree_of(before_.document).entries())
+      origins.emplace(BlockView(tape_of(before_.document).cursor<BlockRef>(entry.block)).address(),
+                      entry.origin);
+    for (std::size_t j = 0; j < after.size(); ++j) {
+      const BlockRef block = after[j].item.as_block();
+      const auto found = block && block.label_count() != 0
+                             ? origins.find(BlockView(block).address())
+                             : origins.end();
+      origins_[j] = found == origins.end() ? BlockTree::none : found->second;
+    }
+  }
+
   /// Matches loaded blocks by the token at which they started in the text.
-  void match_by_origin(const BodyPlaces& places, std::vector<ChangedItem>& after) {
+  /// @param matches_changed Whether that includes the blocks that have changed.
+  void match_by_origin(const BodyPlaces& places, std::vector<ChangedItem>& after,
+                       bool matches_changed) {
     const PlainArray<BlockTree::Entry>& entries = tree_of(before_.document).entries();
     // Map each tree entry to its index among the items, which also include comments.
     PlainArray<std::uint32_t> numbers;
@@ -133,10 +153,11 @@ class DocumentRewriter {
       if (!is_found) continue;
       const ItemRef block = places.places()[numbers[from]].item;
       if (block.name() != after[j].item.name()) continue;
-      is_taken[from] = true;
-      after[j].match = numbers[from];
       after[j].is_same =
           spells_same_item(block_of(loaded, static_cast<std::uint32_t>(from)), after[j].item);
+      if (!after[j].is_same && !matches_changed) continue;
+      is_taken[from] = true;
+      after[j].match = numbers[from];
       if (after[j].is_same) after[j].item = block;
     }
   }

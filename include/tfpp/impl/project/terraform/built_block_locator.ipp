@@ -26,7 +26,7 @@ class BuiltBlockLocator {
   /// @param built the document that was saved
   /// @param text the content of the saved file
   BuiltBlockLocator(const Document& built, const std::string& name, std::string text)
-      : loaded_(load(std::move(text), {.name = name})), lines_(built, *loaded_) {}
+      : loaded_(load(std::move(text), {.name = name})), lines_(built, loaded_.partial()) {}
   BuiltBlockLocator(const BuiltBlockLocator&) = delete;
   BuiltBlockLocator& operator=(const BuiltBlockLocator&) = delete;
 
@@ -35,9 +35,9 @@ class BuiltBlockLocator {
     const std::size_t offset = offset_of(diagnostic.range.start);
     const std::uint32_t entry = places_.entry_at(offset);
     if (entry == BlockTree::none) return;
-    const BlockView block(block_of(*loaded_, entry));
+    const BlockView block(block_of(loaded_.partial(), entry));
     if (diagnostic.address.empty()) diagnostic.address = block.address();
-    diagnostic.path = path_at(*loaded_, places_, entry, offset);
+    diagnostic.path = path_at(loaded_.partial(), places_, entry, offset);
     diagnostic.built_at = lines_.at(entry, offset);
   }
 
