@@ -64,6 +64,10 @@ class ConversionInput {
     return schemas_ ? &*schemas_ : nullptr;
   }
   [[nodiscard]] const std::optional<tfpp::Target>& target() const noexcept { return target_; }
+  /// Returns the path from which one of the files was read.
+  [[nodiscard]] std::string source_of(const tfpp::LoadedFile& file) const {
+    return is_directory_ || file.path != "-" ? path_below(directory_, file.path) : file.path;
+  }
   [[nodiscard]] bool is_directory() const noexcept { return is_directory_; }
 
   /// Names what the files need besides each other, unless the directory `output` has it.
@@ -146,12 +150,29 @@ std::string converted(const tfpp::LoadedFile& file, const tfpp::WriteOptions& op
   }
 }
 
-void deliver(const std::string& text, const std::string& output) {
+/// Returns the permissions that a source lacks for its group and for others.
+unsigned withheld_by(const std::string& source) {
+  std::error_code error;
+  const files::file_status status = files::status(filesystem_path(source), error);
+  return source == "-" || error ? 0 : ~static_cast<unsigned>(status.permissions()) & 077U;
+}
+
+/// Writes the one file that all of `input` becomes.
+void deliver(const std::string& text, const std::string& output, const ConversionInput& input) {
   if (is_standard_output(output)) {
     std::cout << text;
-  } else {
-    write_text(output, text);
+    return;
   }
+  unsigned withheld = 0;
+  for (const tfpp::LoadedFile& file : input.all()) {
+    const std::string source = input.source_of(file);
+    std::error_code ignored;
+    if (files::equivalent(filesystem_path(source), filesystem_path(output), ignored))
+      throw CommandError(output +
+                         " is an input of this conversion; name another file with --output");
+    withheld |= withheld_by(source);
+  }
+  write_text(output, text, withheld);
 }
 
 }  // namespace
@@ -171,7 +192,7 @@ Exit convert(const ConvertArguments& arguments, tfpp::Syntax syntax) {
   constexpr std::string_view remedy =
       "Copy each to the same place relative to the new files. A module works in either syntax.";
   if (!input.is_directory()) {
-    deliver(new_text(input.all().front()), arguments.output);
+    deliver(new_text(input.all().front()), arguments.output, input);
     input.note_left_behind(is_standard_output(arguments.output)
                                ? std::nullopt
                                : std::optional(folder_of_file(arguments.output)),
@@ -190,17 +211,26 @@ Exit convert(const ConvertArguments& arguments, tfpp::Syntax syntax) {
         "name another directory with --output, because Terraform would read the files of both "
         "syntaxes");
   // Convert everything first, so that an error leaves no partial module.
-  std::map<files::path, std::string> texts;
+  std::map<files::path, std::pair<std::string, unsigned>> texts;
   for (const tfpp::LoadedFile& file : input.all()) {
     const tfpp::detail::FileName name(file.path);
     const std::string path = std::string(name.stem).append(name.suffixes->of(syntax));
-    if (!texts.emplace(filesystem_path(arguments.output) / filesystem_path(path), new_text(file))
+    if (!texts
+             .emplace(filesystem_path(arguments.output) / filesystem_path(path),
+                      std::pair(new_text(file), withheld_by(input.source_of(file))))
              .second)
       throw CommandError("two files would become " + path + "; rename one of them");
   }
-  for (const auto& [path, text] : texts) {
+  std::string others;
+  for (const auto& [path, file] : texts)
+    if (files::exists(path) && read_text(path.string()) != file.first)
+      others += (others.empty() ? "" : ", ") + path.string();
+  if (!others.empty())
+    throw CommandError("nothing was written, because these files exist with other contents: " +
+                       others + "; remove them, or name another directory with --output");
+  for (const auto& [path, file] : texts) {
     files::create_directories(path.parent_path());
-    write_text(path.string(), text);
+    write_text(path.string(), file.first, file.second);
   }
   input.note_left_behind(arguments.output, remedy);
   return Exit::clean;
@@ -211,7 +241,7 @@ Exit convert_to_cpp(const ConvertArguments& arguments) {
   deliver(tfpp::detail::cpp_program(
               input.all(),
               {.scope = arguments.scope, .schemas = input.schemas(), .classes = arguments.classes}),
-          arguments.output);
+          arguments.output, input);
   // The program writes wherever it runs, so no directory is known to have these already.
   input.note_left_behind(std::nullopt,
                          "To take them along, create a project: tfpp init PROJECT --from " +

@@ -42,7 +42,7 @@ std::string read_text(const std::string& path) {
                      tfpp::detail::read_error_text(error));
 }
 
-void write_text(const std::string& path, std::string_view text) {
+void write_text(const std::string& path, std::string_view text, unsigned withheld) {
   using Leftovers = tfpp::detail::ReplacementFile::Leftovers;
   // Looking for the leftovers of a killed run lists the directory, so do it once for all files.
   static std::set<std::string> cleaned;
@@ -52,7 +52,8 @@ void write_text(const std::string& path, std::string_view text) {
   const std::string directory = target.substr(0, tfpp::detail::system::name_offset(target));
   if (is_shared && cleaned.insert(directory).second)
     tfpp::detail::remove_leftovers(directory, is_configuration_file);
-  tfpp::detail::replace_file(path, text, is_shared ? Leftovers::ignored : Leftovers::removed);
+  tfpp::detail::replace_file(path, text, is_shared ? Leftovers::ignored : Leftovers::removed,
+                             {.withheld = withheld});
 }
 
 tfpp::LoadOptions load_options(const std::string& path, std::string_view text) {

@@ -22,7 +22,8 @@ namespace tfpp_command {
 }
 
 /// Replaces a file atomically.
-void write_text(const std::string& path, std::string_view text);
+/// @param withheld The permissions that the file must not have.
+void write_text(const std::string& path, std::string_view text, unsigned withheld = 0);
 
 /// Returns the name and the syntax of the file at `path`. The text decides if the name does not.
 [[nodiscard]] tfpp::LoadOptions load_options(const std::string& path, std::string_view text);

@@ -138,7 +138,6 @@ void add_layout(Parts& parts, const std::string& program, const std::string& out
   parts["holder"] = has_roots ? "root" : "doc";
   parts["in_each_root"] = has_roots ? " in each root" : "";
   parts["output"] = output;
-  parts["loss_root"] = has_roots ? "ROOT:" : "";
   parts.try_emplace("output_literal", has_roots ? R"( "/terraform")" : "");
   parts.try_emplace("project", has_roots ? "configuration(settings())"
                                          : "folder_with(configuration(settings()))");
@@ -155,6 +154,21 @@ void add_layout(Parts& parts, const std::string& program, const std::string& out
   parts["program_literal"] = tfpp_generate::string_literal(program);
 }
 
+/// Returns the lines of the `wanted` rules for Git that the `own` ones lack.
+std::string missing_rules(std::string_view own, std::string_view wanted) {
+  std::set<std::string_view> present;
+  for (const std::string_view line : tfpp::detail::text::lines_of(own))
+    present.insert(line.substr(0, line.find_first_of("\r\n")));
+  std::string out;
+  for (const std::string_view line : tfpp::detail::text::lines_of(wanted)) {
+    const std::string_view rule = line.substr(0, line.find('\n'));
+    // An exception works only after the rule that it limits.
+    const bool is_needed = rule.starts_with('!') ? !out.empty() : !present.contains(rule);
+    if (!rule.empty() && !rule.starts_with('#') && is_needed) out += joined({rule, "\n"});
+  }
+  return out;
+}
+
 /// Adds the files of the templates that the project has.
 void add_templates(ProjectContents& contents, const std::filesystem::path& folder) {
   const TemplateValues& values = contents.values;
@@ -169,17 +183,21 @@ void add_templates(ProjectContents& contents, const std::filesystem::path& folde
   if (holds("validates")) add("validate.cpp");
   for (const char* name : {"settings.json", "service.hpp", "service.cpp"})
     if (holds("environments")) add(name);
-  for (const std::string name : {".gitignore", "README.md"}) {
-    if (!exists(symlink_status(folder / name))) {
-      add(name);
-      continue;
-    }
-    print_lines(std::cerr,
-                joined({"note: ", name, " exists and stays as it is",
-                        name[0] == '.' ? "; make it ignore build/, .terraform/ and *.tfstate*\n" +
-                                             values.parts.at("ignored")
-                                       : ""}));
+  if (exists(symlink_status(folder / "README.md"))) {
+    print_line(std::cerr, "note: README.md exists and stays as it is");
+  } else {
+    add("README.md");
   }
+  if (!exists(symlink_status(folder / ".gitignore"))) return add(".gitignore");
+  const std::string own = read_text(tfpp::PathText(folder / ".gitignore"));
+  const std::string missing = missing_rules(own, filled_template("gitignore", values));
+  if (missing.empty()) return;
+  contents.texts[".gitignore"] =
+      joined({own, own.empty() || own.ends_with('\n') ? "" : "\n",
+              "\n# Added by tfpp init. States and plans hold secrets.\n", missing});
+  print_line(
+      std::cerr,
+      "note: added rules to .gitignore, so that Git ignores states, plans, .terraform/ and build/");
 }
 
 /// Adds all that the templates give to a new project.
