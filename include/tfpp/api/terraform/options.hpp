@@ -97,7 +97,8 @@ struct ValidateOptions {
 /// @see https://developer.hashicorp.com/terraform/cli/commands/plan
 struct PlanOptions {
   /// Input variables: `{{"env", "prod"}, {"zones", List{"a", "b"}}}`. They are passed in a
-  /// temporary file that only the current user can read, and must not contain expressions.
+  /// temporary file that only the current user can read, and must not contain expressions. The
+  /// command fails if the root module does not declare one of them.
   Object variables{};
   std::vector<std::filesystem::path> variable_files{};
   /// Limits the plan to these addresses, unless empty.
@@ -123,7 +124,8 @@ struct PlanOptions {
 /// The planning options have the same meaning as in `PlanOptions`.
 /// @see https://developer.hashicorp.com/terraform/cli/commands/apply
 struct ApplyOptions {
-  /// A saved plan to apply. It already includes the planning options, so leave those unset.
+  /// A saved plan to apply. It already includes the planning options, so `targets`, `exclude`,
+  /// `replace` and `refresh_only` throw `Error`. So does `destroy`, unless the plan destroys.
   std::filesystem::path plan_file{};
   Object variables{};
   std::vector<std::filesystem::path> variable_files{};

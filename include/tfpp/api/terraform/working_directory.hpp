@@ -180,8 +180,13 @@ class WorkingDirectory {
                                        const RunOptions& options,
                                        const std::filesystem::path& scratch = {}) const;
 
-  [[nodiscard]] JsonValue run_show(const std::filesystem::path& file, const RunOptions& options,
-                                   const std::filesystem::path& scratch = {}) const;
+  /// @param variables A `show` command with the variables of the plan.
+  [[nodiscard]] JsonValue show_plan(const std::filesystem::path& file,
+                                    detail::CommandLine variables, RunOptions options,
+                                    const std::filesystem::path& scratch) const;
+
+  /// Throws if Terraform would ignore an option because of the `plan_file`.
+  void require_whole_plan(const ApplyOptions& options, const std::filesystem::path& scratch) const;
 
   /// Returns the provider versions in the dependency lock file.
   [[nodiscard]] JsonValue provider_selections(RunOptions options) const;

@@ -82,6 +82,19 @@ class CommandLine {
     paths("-var-file=", {file});
   }
 
+  /// Adds the `-var` and `-var-file` flags among `arguments`, with their values.
+  void variable_flags(const std::vector<std::string>& arguments) {
+    for (std::size_t i = 0; i < arguments.size(); ++i) {
+      const std::string& one = arguments[i];
+      if (!one.starts_with("-var") && !one.starts_with("--var")) continue;
+      flag(one);
+      if (one.find('=') == std::string::npos && i + 1 < arguments.size()) flag(arguments[++i]);
+    }
+  }
+
+  /// Returns whether any flag has been added.
+  [[nodiscard]] bool has_flags() const noexcept { return flags_.size() > 2; }
+
   /// Adds the flags that `plan` and `apply` share.
   template <class Options>
   void planning(const Options& options, const std::filesystem::path& directory) {

@@ -6,11 +6,14 @@
 #include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/project/paths.hpp>
 #include <tfpp/impl/project/states/apply_setup.hpp>
+#include <tfpp/impl/project/terraform/input_variables.hpp>
 
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -86,6 +89,31 @@ TFPP_INLINE WorkingDirectory directory_of_root(const Project& project,
                         project, root);
 }
 
+/// Returns for each root those of the `given` variables that it declares.
+/// @throws Error if no root declares one of them.
+inline std::map<std::string, Object> variables_by_root(const Object& given,
+                                                       const std::string& folder,
+                                                       const std::vector<std::string>& roots) {
+  std::map<std::string, Object> out;
+  if (given.size() == 0) return out;
+  const ValueReader all(node_of(given), {});
+  std::set<std::string_view> used;
+  for (const std::string& root : roots) {
+    const DeclaredVariables declared(joined({folder, "/", root}));
+    for (const ObjectMember& variable : all.members()) {
+      if (!declared.accepts(variable.name)) continue;
+      out[root].set(variable.name, variable.value.to_value());
+      used.insert(variable.name);
+    }
+  }
+  for (const ObjectMember& variable : all.members()) {
+    if (used.contains(variable.name)) continue;
+    fail({"cannot apply the project: the option variables sets \"", text::printable(variable.name),
+          "\", but no root declares it; correct the name, or declare the variable"});
+  }
+  return out;
+}
+
 TFPP_INLINE ProjectApplyResult apply_roots(const Project& project, const TerraformProgram& program,
                                            const std::string& folder,
                                            const ProjectApplyOptions& options) {
@@ -93,6 +121,8 @@ TFPP_INLINE ProjectApplyResult apply_roots(const Project& project, const Terrafo
   if (options.apply.destroy) std::reverse(order.begin(), order.end());
   const ProjectApplyOptions own = without_redirection(options);
   check_apply_setup(project, apply_setup(folder, own));
+  std::map<std::string, Object> variables =
+      variables_by_root(own.apply.variables, folder.empty() ? "." : folder, order);
   ProjectApplyResult result;
   for (const std::string& root : order) {
     if (!result) {
@@ -102,8 +132,10 @@ TFPP_INLINE ProjectApplyResult apply_roots(const Project& project, const Terrafo
     if (options.on_root) options.on_root(root, result.roots.size() + 1, order.size());
     const WorkingDirectory directory = directory_of_root(project, program, folder, root);
     const InitResult init = directory.init(own.init);
+    ApplyOptions apply = own.apply;
+    apply.variables = variables[root];
     result.roots.emplace_back(
-        root, init ? directory.apply(own.apply) : ApplyResult{.diagnostics = init.diagnostics});
+        root, init ? directory.apply(apply) : ApplyResult{.diagnostics = init.diagnostics});
   }
   return result;
 }

@@ -9,6 +9,7 @@
 #include <tfpp/impl/project/terraform/command_line.hpp>
 #include <tfpp/impl/project/terraform/environment.hpp>
 #include <tfpp/impl/project/terraform/events.hpp>
+#include <tfpp/impl/project/terraform/input_variables.hpp>
 #include <tfpp/impl/project/terraform/provider_directory.hpp>
 #include <tfpp/impl/project/terraform/verdicts.hpp>
 
@@ -111,6 +112,9 @@ TFPP_INLINE Plan WorkingDirectory::plan(const PlanOptions& options) const {
   if (!options.generate_config_out.empty())
     line.flag(detail::joined({"-generate-config-out=", options.generate_config_out.native()}));
   line.planning(options, scratch.path());
+  if (const Diagnostics wrong = detail::undeclared_variables(options.variables, path_);
+      !wrong.empty())
+    return {.ok = false, .diagnostics = located(wrong)};
   detail::EventLog log;
   CommandOutput output = run(line, options.run, scratch, log, true);
   const int status = output.status;
@@ -123,9 +127,9 @@ TFPP_INLINE Plan WorkingDirectory::plan(const PlanOptions& options) const {
       std::filesystem::remove(path_ / file, ignored);
     return result;
   }
-  RunOptions show = options.run;
-  show.arguments.clear();  // The extra flags apply only to `plan`.
-  Plan plan = detail::plan_from(run_show(file, show, scratch.path()));
+  detail::CommandLine variables("show");
+  variables.variables(options, scratch.path());
+  Plan plan = detail::plan_from(show_plan(file, variables, options.run, scratch.path()));
   plan.has_changes = status == 2;
   if (detail::is_targeted(options, result.diagnostics)) plan.is_complete = false;
   result.diagnostics.add(std::move(plan.diagnostics));
@@ -139,7 +143,13 @@ TFPP_INLINE ApplyResult WorkingDirectory::apply(const ApplyOptions& options) con
   line.flag("-json").flag("-input=false");
   if (options.plan_file.empty()) line.flag("-auto-approve");
   line.planning(options, scratch.path());
-  if (!options.plan_file.empty()) line.last(options.plan_file);
+  if (const Diagnostics wrong = detail::undeclared_variables(options.variables, path_);
+      !wrong.empty())
+    return {.diagnostics = located(wrong)};
+  if (!options.plan_file.empty()) {
+    require_whole_plan(options, scratch.path());
+    line.last(options.plan_file);
+  }
   ApplyResult result;
   detail::EventLog log;
   log.on_event = [&](const ValueReader& event) { detail::take_apply_event(result, event); };
@@ -160,7 +170,7 @@ TFPP_INLINE OutputValues WorkingDirectory::output(const RunOptions& options) con
 
 TFPP_INLINE State WorkingDirectory::show(const RunOptions& options) const {
   require("show", redirections("show", true, detail::without_inherited_flags(options)));
-  return detail::state_from(run_show({}, options));
+  return detail::state_from(run_for_json({"show", "-json", "-no-color"}, options));
 }
 
 TFPP_INLINE TestResult WorkingDirectory::test(const TestOptions& options) const {
@@ -269,12 +279,44 @@ TFPP_INLINE JsonValue WorkingDirectory::run_for_json(const std::vector<std::stri
   return json;
 }
 
-TFPP_INLINE JsonValue WorkingDirectory::run_show(const std::filesystem::path& file,
-                                                 const RunOptions& options,
-                                                 const std::filesystem::path& scratch) const {
-  std::vector<std::string> arguments{"show", "-json", "-no-color"};
-  if (!file.empty()) arguments.push_back(detail::path_operand(file));
-  return run_for_json(arguments, options, scratch);
+TFPP_INLINE JsonValue WorkingDirectory::show_plan(const std::filesystem::path& file,
+                                                  detail::CommandLine variables, RunOptions options,
+                                                  const std::filesystem::path& scratch) const {
+  // The other extra flags apply only to the command that they were given for.
+  variables.variable_flags(std::exchange(options.arguments, {}));
+  try {
+    return run_for_json({"show", "-json", "-no-color", detail::path_operand(file)}, options,
+                        scratch);
+  } catch (const TerraformError& error) {
+    // Only a program that needs variables to read a plan has the flags for them.
+    if (!variables.has_flags() ||
+        std::string_view(error.what()).find("ariable") == std::string_view::npos)
+      throw;
+  }
+  variables.flag("-json").last(file);
+  return run_for_json(variables.take(), options, scratch);
+}
+
+TFPP_INLINE void WorkingDirectory::require_whole_plan(const ApplyOptions& options,
+                                                      const std::filesystem::path& scratch) const {
+  if (!options.targets.empty() || !options.exclude.empty() || !options.replace.empty() ||
+      options.refresh_only)
+    throw Error(
+        "apply: Terraform applies all of a plan_file, and would ignore targets, exclude, "
+        "replace and refresh_only; pass them to plan instead");
+  if (!options.destroy) return;
+  detail::CommandLine variables("show");
+  variables.variables(options, scratch);
+  const JsonValue plan = show_plan(options.plan_file, variables, options.run, scratch);
+  for (const ValueReader change : plan["resource_changes"]) {
+    for (const ValueReader action : change["change"]["actions"]) {
+      if (action.as_string() == "delete" || action.as_string() == "forget") continue;
+      detail::fail(
+          {"destroy: the plan_file does not destroy ",
+           detail::text::printable(detail::string_in(change, "address")),
+           ", and Terraform would apply it as it is; make the plan with the option destroy"});
+    }
+  }
 }
 
 TFPP_INLINE JsonValue WorkingDirectory::provider_selections(RunOptions options) const {
