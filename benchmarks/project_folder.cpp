@@ -36,10 +36,7 @@ void save(const fs::path& top) {
            Resource("terraform_data", "user").for_each(fn::jsondecode(fn::file(var("path")))));
   root.file("users.json", R"({"a": 1})");
   if (fs::exists(top / "source")) root.copy(".", top / "source");
-  Project()
-      .laid_over(top / "out")
-      .add(root)
-      .save(top / "out", {.moves = MoveHistory{}, .refuse_losses = true});
+  Project().laid_over(top / "out").add(root).save(top / "out", {.accepted_moves = {"*"}});
 }
 
 /// Saves in a child process, and returns its peak memory in MB.

@@ -51,9 +51,8 @@ bool measure(tfpp::ProjectOptions options, int changed_files) {
   options.keep_layout = true;
   const double kept = seconds_of_save(small, changed_files, options);
   const double large = seconds_of_save(small * growth, changed_files, options);
-  std::cout << (options.moves ? "with" : "without") << " moves, " << changed_files
-            << " changed: " << plain << " s, keep_layout x" << kept / plain << ", " << growth
-            << " times the size x" << large / kept << '\n';
+  std::cout << changed_files << " changed: " << plain << " s, keep_layout x" << kept / plain << ", "
+            << growth << " times the size x" << large / kept << '\n';
   return kept <= 2 * plain && large <= 1.5 * growth * kept;
 }
 
@@ -61,10 +60,7 @@ bool measure(tfpp::ProjectOptions options, int changed_files) {
 
 int main() try {
   bool passes = true;
-  for (const int changed_files : {1, files}) {
-    measure({}, changed_files);
-    passes = measure({.moves = tfpp::MoveHistory{}}, changed_files) && passes;
-  }
+  for (const int changed_files : {1, files}) passes = measure({}, changed_files) && passes;
   return passes ? 0 : 1;
 } catch (const std::exception& error) {
   std::cerr << error.what() << '\n';

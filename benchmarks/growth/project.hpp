@@ -69,6 +69,30 @@ inline Seconds plan_mocked_instances(int count) {
   return mocking + time_plan(files, {.mocks = mocks});
 }
 
+/// Times the search for the moves of a renamed block. `text` has `NAME` in place of its name.
+inline Seconds time_rename(const std::string& text) {
+  const auto named = [&](const char* name) {
+    std::string own = text;
+    own.replace(own.find("NAME"), 4, name);
+    return *tfpp::load(own, {.name = "main.tf"});
+  };
+  const tfpp::Document before = named("old");
+  const tfpp::Document after = named("new");
+  return timed([&] { require(tfpp::suggest_moves(before, after).moves.size() == 1); });
+}
+
+inline Seconds moves_of_long_for_each(int count) {
+  std::string text = "resource t_record NAME {\nname = each.key\nfor_each = {\n";
+  for (int i = 0; i < count; ++i) text += numbered("host# = \"shop.example.com\"\n", i);
+  return time_rename(text + "}\n}\n");
+}
+
+inline Seconds moves_with_splat(int count) {
+  return time_rename(numbered("resource t_vm web { count = # }\n", count) +
+                     numbered("resource t_ip NAME {\ncount = #\n", count) +
+                     "vm = element(t_vm.web[*].id, count.index)\n}\n");
+}
+
 /// Times three saves of a project, with every resource renamed between them.
 inline Seconds save_moves(int count) {
   const tfpp::TemporaryDirectory directory;
@@ -77,7 +101,7 @@ inline Seconds save_moves(int count) {
       tfpp::Root root("app");
       for (int i = 0; i < count; ++i)
         root.add(tfpp::Resource("terraform_data", numbered(name, i)).set("input", i));
-      tfpp::Project().add(root).save(directory.path(), {.moves = tfpp::MoveHistory{}});
+      tfpp::Project().add(root).save(directory.path(), {.accepted_moves = {"*"}});
     }
   });
 }
@@ -94,8 +118,7 @@ inline Seconds save_changed_renames(int count) {
       root.add(block);
       if (has_moves) root.add(tfpp::Moved(numbered("terraform_data.a#", i), block));
     }
-    tfpp::Project().add(root).save(directory.path(),
-                                   {.moves = tfpp::MoveHistory{}, .refuse_losses = has_moves});
+    tfpp::Project().add(root).save(directory.path(), {.dry_run = !has_moves && size == -2});
   };
   save("a#", -1, false);
   return timed([&] {
@@ -132,8 +155,7 @@ inline Seconds save_roots(int count) {
       for (int file = 0; file < 8; ++file) root.file(numbered("data/#.yaml", file), "a: 1");
       project.add(root);
     }
-    require(project.save(directory.path(), {.moves = tfpp::MoveHistory{}, .refuse_losses = true})
-                .moves.empty());
+    require(project.save(directory.path()).moves.empty());
   };
   save(1);
   return timed([&] { save(2); });
@@ -145,6 +167,8 @@ inline Comparisons project_comparisons() {
       linear("project/plan_chain", plan_chain, 1'500),
       linear("project/plan_mocked_instances", plan_mocked_instances, 2'000),
       linear("project/save_moves", save_moves, 400),
+      linear("project/moves_of_long_for_each", moves_of_long_for_each, 2000),
+      linear("project/moves_with_splat", moves_with_splat, 1000),
       linear("project/save_changed_renames", save_changed_renames, 2'000),
       {.name = "project/save_200_roots_against_20",
        .subject = [] { return save_roots(200); },

@@ -19,7 +19,8 @@ namespace {
 const char* fatal_file = nullptr;
 
 void save(const std::string& folder, const char* name, unsigned version) {
-  stored_data::server(name).save(folder, {.moves = tfpp::MoveHistory{.version = version}});
+  stored_data::server(name).save(
+      folder, {.moves = tfpp::MoveHistory{.version = version}, .accepted_moves = {"*"}});
 }
 
 }  // namespace

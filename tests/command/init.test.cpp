@@ -146,9 +146,9 @@ BOOST_AUTO_TEST_CASE(every_kind_of_project_saves_with_moves_and_refusals) {
                                 "tfpp init p --program ./none " +
                                 options + " >&2 && cat p/*.cpp")
                                 .out;
-    for (const char* part : {"save_as_command(", "MoveHistory", ".refuse_losses = true",
-                             ".refuse_deletions = true", ".is_current("})
+    for (const char* part : {"save_as_command(", ".moves = {.version = 1}", ".is_current("})
       BOOST_TEST(has(out, part), options << ": " << part << " in " << out);
+    BOOST_TEST(!has(out, ".accepted_"), options);
     BOOST_TEST(has(out, ".keep_layout = true") == has(options, "--from"), options);
   }
 }

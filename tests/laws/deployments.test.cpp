@@ -2,6 +2,7 @@
 // Law S3: if Terraform destroys an object that lost its address, tfpp said so, or said that it
 // cannot tell, whatever the variables and the workspace are. Terraform applies one version of a
 // project in several deployments, and plans the next. A round makes 50 refactorings.
+#include "support/answers.hpp"
 #include "support/hostile_text.hpp"
 #include "support/terraform.hpp"
 #include "support/without_settings.hpp"
@@ -182,7 +183,7 @@ std::string said_of_reader(const std::vector<Part>& parts, const tfpp_test::Scra
   out.write({{"net/main.tf", net_files["main.tf"]}});
   Root app("app");
   for (const auto& [name, text] : app_files) app.file(name, text);
-  return Project().add(app).save(out.path(), {.moves = MoveHistory{}}).moves["app"].text();
+  return Project().add(app).save(out.path(), tfpp_test::accepting_all()).moves["app"].text();
 }
 
 /// Returns the warnings for a hand-written `app` if the outputs of a generated `net` come from a
@@ -207,7 +208,7 @@ std::string warnings_of_edits(const std::vector<Part>& parts,
   out.write({{"net/terraform.tfvars", values}});
   return Project()
       .add(Root("net").file("main.tf", outputs))
-      .save(out.path(), {.moves = MoveHistory{}})
+      .save(out.path(), tfpp_test::accepting_all())
       .text();
 }
 
@@ -276,7 +277,7 @@ void try_refactorings(Random& random, const std::string& new_path, Tally& tally)
   const std::string read = said_of_reader(parts, reading);
   const std::string warned = warnings_by_hand(parts, mixed.path());
   const MoveSuggestions report =
-      project_of(parts, new_path).save(out.path(), {.moves = MoveHistory{}}).moves[new_path];
+      project_of(parts, new_path).save(out.path(), tfpp_test::accepting_all()).moves[new_path];
   const std::string guard =
       testing::keeps_addresses(earlier.path() / "app", out.path() / new_path).message();
   const std::string doubted = addresses_in(report.unknown);
@@ -341,7 +342,7 @@ BOOST_AUTO_TEST_CASE(a_state_that_skips_a_version_loses_no_object_without_notice
       const Root root = Root("app")
                             .file("main.tf", variable + text)
                             .file("m/main.tf", "resource terraform_data r {}");
-      return Project().add(root).save(out.path(), {.moves = MoveHistory{}}).moves["app"];
+      return Project().add(root).save(out.path(), tfpp_test::accepting_all()).moves["app"];
     };
     save(with_text(block, '@', "a"));
     const std::string renamed = with_text(block, '@', "b");
@@ -375,7 +376,7 @@ BOOST_AUTO_TEST_CASE(an_address_that_a_variable_file_gives_to_another_object_is_
                                 "variable s { default = [] }\n"
                                 "resource terraform_data a {\ncount = length(var.s)\ninput = "
                                 "var.s[count.index]\n}");
-    return Project().add(root).save(out.path(), {.moves = MoveHistory{}}).moves["app"];
+    return Project().add(root).save(out.path(), tfpp_test::accepting_all()).moves["app"];
   };
   save(R"(["a"])");
   BOOST_TEST(save(R"(["a", "b"])").text() == "");
@@ -392,7 +393,7 @@ BOOST_AUTO_TEST_CASE(a_trigger_that_a_variable_file_changes_is_listed) {
             .file("main.tf",
                   "variable v { default = 1 }\nvariable w { default = 1 }\n"
                   "resource terraform_data a {\ntriggers_replace = var.v\ninput = var.w\n}");
-    return Project().add(root).save(out.path(), {.moves = MoveHistory{}}).moves["app"];
+    return Project().add(root).save(out.path(), tfpp_test::accepting_all()).moves["app"];
   };
   save("v = 2");
   BOOST_TEST(save("v = 2\nw = 2").text() == "");
@@ -412,7 +413,7 @@ BOOST_AUTO_TEST_CASE(a_removed_block_keeps_its_object_as_long_as_its_module_move
                   "resource terraform_data k { input = 1 }\n"
                   "removed {\nfrom = terraform_data.a\nlifecycle { destroy = false }\n}")
             .file("n/main.tf", "resource terraform_data other {}");
-    return Project().add(root).save(out.path(), {.moves = MoveHistory{}}).moves["app"];
+    return Project().add(root).save(out.path(), tfpp_test::accepting_all()).moves["app"];
   };
   save(call("x", "m"));
   const MoveSuggestions renamed = save(call("y", "m"));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 // Law S8: neither a save nor the steps that it prints remove what a person wrote, unseen. Git and
 // Terraform are the judges.
+#include "support/answers.hpp"
 #include "support/process.hpp"
 #include "support/terraform.hpp"
 #include "support/without_settings.hpp"
@@ -104,7 +105,7 @@ struct Repository {
   }
 
   tfpp_test::ScratchDirectory top{};
-  ProjectOptions options{.moves = MoveHistory{}, .refuse_losses = true};
+  ProjectOptions options = tfpp_test::accepting_moves();
 };
 
 BOOST_AUTO_TEST_SUITE(laws_kept_work, *tfpp_test::needs_terraform())
@@ -128,7 +129,6 @@ BOOST_AUTO_TEST_CASE(a_root_that_leaves_the_program_is_compared_while_it_has_oth
 
 BOOST_AUTO_TEST_CASE(such_a_root_keeps_its_recorded_moves) {
   Repository repo;
-  repo.options.refuse_deletions = true;
   repo.publish(repo.with({{"dns.tf", object("old")}}));
   repo.apply();
   repo.publish(repo.with({{"dns.tf", object("dns")}}));
@@ -153,7 +153,6 @@ BOOST_AUTO_TEST_CASE(a_file_whose_contents_vanish_is_deleted_only_on_request) {
   for (const char* text : {"output o { value = 1 }", "locals { b = 1 }", "# A note.\n",
                            "terraform { required_version = \">= 1\" }"}) {
     Repository repo;
-    repo.options.refuse_deletions = true;
     const std::string rest = "terraform {}\nlocals { a = 1 }";
     repo.publish(repo.with({{"main.tf", rest}, {"old.tf", text}}));
     repo.publish(repo.with({{"main.tf", rest}, {"new.tf", text}}));
@@ -163,7 +162,7 @@ BOOST_AUTO_TEST_CASE(a_file_whose_contents_vanish_is_deleted_only_on_request) {
     BOOST_TEST(says(repo.refusal_of(repo.empty().add(Root("other").file("new.tf", hcl(text)))),
                     {"app/main.tf", "app/new.tf", "only one project"}));
     BOOST_TEST(repo.status() == "");
-    const std::array arguments{"generate", "--allow-deletions"};
+    const std::array arguments{"generate", "--accept-losses"};
     BOOST_TEST(save_as_command(stale, repo.options, 2, arguments.data()) == 0);
     BOOST_TEST(says(repo.status(), {" D app/new.tf"}));
   }

@@ -93,7 +93,7 @@ struct Program {
   }
 
   [[nodiscard]] ProjectOptions options() const {
-    return {.moves = MoveHistory{}, .refuse_losses = true, .accepted_losses = accepted};
+    return {.accepted_moves = {"*"}, .accepted_losses = accepted};
   }
 
   /// Follows docs/reference/moves.md if a move in the root conflicts with those of a scope.

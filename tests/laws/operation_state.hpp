@@ -153,12 +153,11 @@ struct OperationState {
     tfpp::ProjectOptions options{.dry_run = one_in(4),
                                  .overwrite_edits = one_in(4),
                                  .source_map = one_in(4),
-                                 .refuse_losses = one_in(4),
-                                 .keep_layout = one_in(2),
-                                 .refuse_deletions = one_in(4)};
+                                 .keep_layout = one_in(2)};
     if (one_in(3)) options.write = write_options();
     if (one_in(2)) options.moves = {random.between(1U, 3U), random.between(0U, 1U)};
-    if (one_in(4)) options.accepted_losses = {address()};
+    if (!one_in(4)) options.accepted_moves = {one_in(4) ? address() : "*"};
+    if (!one_in(4)) options.accepted_losses = {one_in(4) ? address() : "*"};
     return options;
   }
 

@@ -3,6 +3,7 @@
 // the files are changed or damaged, and everything that the library and the command say is
 // searched.
 #include "command/sandbox.hpp"
+#include "support/answers.hpp"
 #include "support/hostile_text.hpp"
 #include "support/sample.hpp"
 #include <tfpp/edit.hpp>
@@ -113,6 +114,7 @@ std::string messages_about(const Files& before, const Files& after) {
   const Project project = project_of(after);
   const Diagnostics found = check(project, {.lint = true});
   std::string all = found.text() + found.json() + project.is_current(out.path()).message() +
+                    project.is_current(out.path(), tfpp_test::accepting_all()).message() +
                     plan_offline(project).at("r").diagnostics.text() +
                     checks_clean(project).message();
   // A matcher that fits nothing shows each whole block.
@@ -122,7 +124,7 @@ std::string messages_about(const Files& before, const Files& after) {
        {resources(), providers(), modules(), variables(), outputs(), locals()})
     all += has(project, selector, wrong).message();
   all += has(plan, creates(), with("c", "x")).message() + has(plan, providers(), wrong).message();
-  all += project.save(out.path(), {.moves = MoveHistory{}}).text();
+  all += project.save(out.path(), tfpp_test::accepting_all()).text();
   Files both;
   for (const auto& [name, text] : before) both["old/" + name] = text;
   for (const auto& [name, text] : after) both["new/" + name] = text;
@@ -392,17 +394,24 @@ std::string messages_with_schemas(const Files& before, const Files& after) {
   top.write(both);
   project_of(before).save(top.path() / "out");
   const Project project = project_of(after);
-  std::string all =
-      project.is_current(top.path() / "out", {.write = {.schemas = &schemas}}).message();
-  all += project.save(top.path() / "out", {.write = {.schemas = &schemas}, .moves = MoveHistory{}})
-             .text();
+  std::string all = project
+                        .is_current(top.path() / "out",
+                                    tfpp_test::accepting_all({.write = {.schemas = &schemas}}))
+                        .message();
+  all +=
+      project.save(top.path() / "out", tfpp_test::accepting_all({.write = {.schemas = &schemas}}))
+          .text();
   all += check(project, {.schemas = &schemas}).text();
   all += plan_offline(project, {.schemas = &schemas}).at("r").diagnostics.text();
   const LoadedDirectory old_module = load_directory(top.path() / "old");
-  all += diff(*old_module, *load_directory(top.path() / "new"), {.schemas = &schemas}).text();
-  all += diff(*old_module, *load_directory(top.path() / "new", {.schemas = &schemas})).text();
+  all += diff(old_module.partial(), load_directory(top.path() / "new").partial(),
+              {.schemas = &schemas})
+             .text();
+  all += diff(old_module.partial(),
+              load_directory(top.path() / "new", {.schemas = &schemas}).partial())
+             .text();
   if (old_module)
-    all += matches_golden(*old_module, top.path() / "new" / after.begin()->first,
+    all += matches_golden(old_module.partial(), top.path() / "new" / after.begin()->first,
                           {.schemas = &schemas})
                .message();
   const tfpp_test::ProcessResult run = tfpp_command_test::Sandbox(both).run(
@@ -640,8 +649,9 @@ BOOST_AUTO_TEST_CASE(a_module_outside_the_folder_says_which_inputs_are_secret) {
   project_of(call("hunter1")).save(top.path() / "out");
   for (const bool is_missing : {false, true}) {
     if (is_missing) std::filesystem::remove_all(top.path() / "m");
-    const std::string message =
-        project_of(call("hunter2")).is_current(top.path() / "out").message();
+    const std::string message = project_of(call("hunter2"))
+                                    .is_current(top.path() / "out", tfpp_test::accepting_all())
+                                    .message();
     BOOST_TEST((has(message, "pin") && !has(message, mark)), message);
   }
 }
@@ -678,7 +688,8 @@ BOOST_AUTO_TEST_CASE(a_literal_that_moves_into_a_secret_or_out_of_one_is_hidden)
     for (const auto& [before, after] : {std::pair(plain, secret), std::pair(secret, plain)}) {
       const tfpp_test::ScratchDirectory out;
       project_of(before).save(out.path());
-      const std::string message = project_of(after).is_current(out.path()).message();
+      const std::string message =
+          project_of(after).is_current(out.path(), tfpp_test::accepting_all()).message();
       BOOST_TEST((has(message, "var.p") && !has(message, mark)), message);
     }
   }

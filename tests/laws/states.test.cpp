@@ -2,6 +2,7 @@
 // Law S3 for whole states: when roots are renamed, split or merged, a save names each state that
 // is left behind and each root that takes another's objects. The judge resolves the paths of local
 // states itself. A round makes 40 changes.
+#include "support/answers.hpp"
 #include "support/folder_contents.hpp"
 #include "support/hostile_text.hpp"
 #include <tfpp/project.hpp>
@@ -96,10 +97,10 @@ Version changed(const Version& version, int changes, Random& random) {
 }
 
 SaveReport save(const Version& version, const tfpp_test::ScratchDirectory& out,
-                const ProjectOptions& options = {.moves = MoveHistory{}}) {
-  Project project;
+                std::string_view note = "") {
+  Project project = Project().file("note.txt", note);
   for (const Setup& root : version) project.add(root.root(out));
-  return project.save(out.path(), options);
+  return project.save(out.path(), tfpp_test::accepting_all());
 }
 
 BOOST_AUTO_TEST_SUITE(laws_states)
@@ -119,7 +120,8 @@ BOOST_AUTO_TEST_CASE(no_state_changes_hands_without_notice, *tfpp_test::random_t
       for (const char* name : {"b.tf", "p.tfbackend"})
         std::filesystem::remove(out.path() / root.path / name);
     }
-    SaveReport report = save(second, out);
+    // Only a save that changes a file looks at a backend that was edited by hand.
+    SaveReport report = save(second, out, "changed");
     BOOST_TEST_CONTEXT("round " << round << ":\n" << report) {
       const auto users = users_in(second);
       for (const auto& [state, root] : users_in(first)) {
@@ -129,14 +131,14 @@ BOOST_AUTO_TEST_CASE(no_state_changes_hands_without_notice, *tfpp_test::random_t
         const std::string said =
             report.moves[(user == users.end() ? root : user->second)->path].text();
         BOOST_TEST((said.find("the state of " + root->path) != std::string::npos ||
-                    (user != users.end() && said.find('.' + root->object) != std::string::npos)),
+                    said.find('.' + root->object) != std::string::npos),
                    state);
       }
       if (first[0].states() == second[0].states() && first[1].states() == second[1].states() &&
           first[0].has_backend() && first[1].has_backend())
         BOOST_TEST(report.text().find("left behind") == std::string::npos);
       // A second save repeats only the renames that still lack a move.
-      for (const auto& [root, again] : save(second, out).moves) {
+      for (const auto& [root, again] : save(second, out, "changed").moves) {
         BOOST_TEST((again.moves.empty() && again.refused.empty() && again.unknown.empty()), root);
         for (const MoveWarning& loss : again.lost)
           BOOST_TEST(loss.reason.find("add Moved(") != std::string::npos, loss.reason);
@@ -154,31 +156,6 @@ BOOST_AUTO_TEST_CASE(a_backend_that_is_pointed_by_hand_at_a_removed_roots_state_
   kept.own = removed.own;
   const std::string said = save({kept}, out).moves["a"].text();
   BOOST_TEST(said.find("the state of b") != std::string::npos, said);
-}
-
-BOOST_AUTO_TEST_CASE(no_state_of_a_save_without_moves_is_forgotten, *tfpp_test::random_test()) {
-  Random random(4006);
-  std::size_t harmful = 0;
-  for (std::size_t round = 0; round < 20 * tfpp_test::test_rounds(); ++round) {
-    const Version first = {{.path = "a", .own = "s", .object = "x"}, {.path = "b", .object = "y"}};
-    const Version passing = changed(first, 3, random);
-    const tfpp_test::ScratchDirectory out;
-    save(first, out);
-    save(passing, out, {});
-    for (const Setup& root : passing)
-      for (const char* name : {"b.tf", "p.tfbackend"})
-        std::filesystem::remove(out.path() / root.path / name);
-    save(first, out, {});
-    SaveReport report = save(first, out);
-    for (const auto& [state, root] : users_in(passing)) {
-      if (users_in(first).contains(state)) continue;
-      ++harmful;
-      BOOST_TEST(report.moves[root->path].text().find("read the plan") != std::string::npos,
-                 "round " << round << ", " << state << ":\n"
-                          << report);
-    }
-  }
-  BOOST_TEST(harmful >= 5 * tfpp_test::test_rounds());
 }
 
 BOOST_AUTO_TEST_SUITE_END()

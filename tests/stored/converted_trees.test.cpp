@@ -2,6 +2,7 @@
 // Opens what the releases stored when they converted data/original/: manifests, known findings and
 // packed schemas. A release's converted_tree/ holds only the files that differ from the original.
 #include "stored/stored_files.hpp"
+#include "support/answers.hpp"
 #include <tfpp/check.hpp>
 #include <tfpp/edit.hpp>
 #include <tfpp/load.hpp>
@@ -102,8 +103,9 @@ BOOST_AUTO_TEST_CASE(the_next_save_moves_a_renamed_resource_and_loses_nothing) {
     BOOST_TEST_INFO_SCOPE("release " << release);
     const ConvertedTree tree(sample);
     const Project project = tree.project("allowed");
-    const SaveReport report =
-        project.save(tree.path(), {.dry_run = true, .moves = MoveHistory{.version = 2}});
+    const SaveReport report = project.save(
+        tree.path(),
+        tfpp_test::accepting_all({.dry_run = true, .moves = MoveHistory{.version = 2}}));
     BOOST_TEST(addresses_at_risk(report) == "");
     BOOST_TEST(report.moves.at("envs/dev").moves.at(0).to == "cloud_rule.allowed");
   }

@@ -10,6 +10,7 @@
 #include "stored/data/sites.hpp"
 #include "stored/data/teams.hpp"
 #include "stored/stored_files.hpp"
+#include "support/answers.hpp"
 #include <tfpp/access.hpp>
 #include <tfpp/diff.hpp>
 #include <tfpp/load.hpp>
@@ -97,7 +98,8 @@ BOOST_AUTO_TEST_CASE(the_journal_of_any_release_restores_the_move_of_an_interrup
 BOOST_AUTO_TEST_CASE(the_next_save_keeps_the_moves_and_removes_stale_files) {
   const StoredProject folder("0.2/project");
   folder.write({{"jobs/terraform.tfstate", "{}"}});
-  const SaveReport report = stored_data::project("third").save(folder.path());
+  const SaveReport report =
+      stored_data::project("third").save(folder.path(), {.accepted_losses = {"jobs"}});
   const Texts stale{"app/main.tf.json.map",
                     "app/moved.tf.json.map",
                     "jobs/main.tf.json",
@@ -114,14 +116,16 @@ BOOST_AUTO_TEST_CASE(the_next_save_keeps_the_moves_and_removes_stale_files) {
 
 BOOST_AUTO_TEST_CASE(new_moves_join_the_recorded_ones) {
   const StoredProject folder("0.2/project");
-  stored_data::project("fourth").save(folder.path(), {.moves = MoveHistory{.version = 4}});
+  stored_data::project("fourth").save(
+      folder.path(), tfpp_test::accepting_all({.moves = MoveHistory{.version = 4}}));
   BOOST_TEST(folder.moves_other_than({"first", "second", "third", "fourth"}) == "");
 }
 
 BOOST_AUTO_TEST_CASE(recorded_moves_keep_their_versions) {
   const StoredProject folder("0.2/project");
-  stored_data::project("third").save(folder.path(),
-                                     {.moves = MoveHistory{.version = 4, .drop_before = 3}});
+  stored_data::project("third").save(
+      folder.path(),
+      tfpp_test::accepting_all({.moves = MoveHistory{.version = 4, .drop_before = 3}}));
   BOOST_TEST(folder.moves_other_than({"second", "third"}) == "");
 }
 
@@ -134,8 +138,9 @@ BOOST_AUTO_TEST_CASE(moves_of_modules_and_instances_stay_in_their_roots) {
 
 BOOST_AUTO_TEST_CASE(moves_of_modules_and_instances_are_continued_and_dropped_by_version) {
   const StoredProject folder("0.3/project");
-  stored_data::fleet("fourth").save(folder.path(),
-                                    {.moves = MoveHistory{.version = 4, .drop_before = 3}});
+  stored_data::fleet("fourth").save(
+      folder.path(),
+      tfpp_test::accepting_all({.moves = MoveHistory{.version = 4, .drop_before = 3}}));
   BOOST_TEST(folder.fleet_moves_other_than({"second", "third", "fourth"}) == "");
 }
 
@@ -144,8 +149,10 @@ BOOST_AUTO_TEST_CASE(the_manifest_tells_which_file_was_edited) {
   folder.write({{"notes.txt", "Edited.\n"}});
   const Project next = stored_data::project("third");
   BOOST_CHECK_THROW(next.save(folder.path()), Error);
-  BOOST_TEST(next.save(folder.path(), {.overwrite_edits = true}).edited == Texts{"notes.txt"},
-             boost::test_tools::per_element());
+  BOOST_TEST(
+      next.save(folder.path(), {.overwrite_edits = true, .accepted_losses = {"jobs"}}).edited ==
+          Texts{"notes.txt"},
+      boost::test_tools::per_element());
 }
 
 BOOST_AUTO_TEST_CASE(the_next_save_finishes_an_interrupted_one) {
@@ -163,17 +170,14 @@ BOOST_AUTO_TEST_CASE(a_project_with_hand_written_files_is_still_current) {
   BOOST_TEST(stored_data::sites("third").is_current(folder.path(), with_moves(3)));
 }
 
-/// A secret decides the instances of this block, and release 0.4 digested those in another way.
-constexpr const char* named_once = "edge terraform_data.login\n";
-
-BOOST_AUTO_TEST_CASE(an_unchanged_save_migrates_the_digests) {
+BOOST_AUTO_TEST_CASE(an_unchanged_save_of_a_manifest_of_version_1_asks_and_reports_nothing) {
   for (const ProjectOptions& options : {ProjectOptions{}, with_moves(3)}) {
     const StoredProject folder("0.4/project");
     const SaveReport report = stored_data::sites("third").save(folder.path(), options);
     BOOST_TEST_CONTEXT(report.text()) {
       BOOST_TEST(!report.has_changes());
       BOOST_TEST(report.warnings.empty());
-      BOOST_TEST(addresses_at_risk(report) == (options.moves ? named_once : ""));
+      BOOST_TEST(addresses_at_risk(report) == "");
       BOOST_TEST(stored_data::sites("third").save(folder.path(), options).moves.empty());
       BOOST_TEST(stored_data::sites("third").is_current(folder.path(), with_moves(3)));
       BOOST_TEST(folder.sites_moves_other_than({"first", "second", "third"}) == "");
@@ -184,35 +188,10 @@ BOOST_AUTO_TEST_CASE(an_unchanged_save_migrates_the_digests) {
 BOOST_AUTO_TEST_CASE(the_next_save_continues_the_moves_and_leaves_hand_written_files_alone) {
   const StoredProject folder("0.4/project");
   const SaveReport report = stored_data::sites("fourth").save(folder.path(), with_moves(4));
-  BOOST_TEST(addresses_at_risk(report) == named_once);
+  BOOST_TEST(addresses_at_risk(report) == "");
   BOOST_TEST(folder.sites_moves_other_than({"first", "second", "third", "fourth"}) == "");
   BOOST_TEST(hand_written_in(folder.path()) == hand_written_in(stored("0.4/project")));
   BOOST_TEST(!folder.has("legacy/moved.tf.json"));
-}
-
-BOOST_AUTO_TEST_CASE(a_key_that_is_dropped_from_a_variable_file_is_reported) {
-  const tfpp_test::Files edits{
-      {"edge/terraform.tfvars", "sites = { north = 1 }\ntoken = \"example\"\n"},
-      {"edge/prod.tfvars", "sites = { east = 3 }\n"},
-      {"edge/staging.tfvars.json", R"({"sites": {"demo": 5}})"}};
-  const Project same = stored_data::sites("third");
-  for (const auto& edit : edits) {
-    const StoredProject folder("0.4/project");
-    folder.write({edit});
-    BOOST_TEST_CONTEXT(edit.first) {
-      BOOST_TEST(!same.is_current(folder.path(), with_moves(3)));
-      const SaveReport report = same.save(folder.path(), with_moves(4));
-      BOOST_TEST(addresses_at_risk(report).find("edge terraform_data.site") != std::string::npos,
-                 report.text());
-    }
-  }
-}
-
-BOOST_AUTO_TEST_CASE(a_block_that_is_dropped_from_a_hand_written_root_is_reported) {
-  const StoredProject folder("0.4/project");
-  folder.write({{"legacy/main.tf", R"(module "queue" { source = "../modules/queue" })"}});
-  const std::string report = stored_data::sites("third").save(folder.path(), with_moves(4)).text();
-  BOOST_TEST(report.find("terraform_data.archive") != std::string::npos, report);
 }
 
 BOOST_AUTO_TEST_CASE(the_next_save_finds_the_moves_of_an_interrupted_one_from_its_journal) {
@@ -222,7 +201,7 @@ BOOST_AUTO_TEST_CASE(the_next_save_finds_the_moves_of_an_interrupted_one_from_it
   BOOST_TEST(!next.is_current(folder.path()));
   const SaveReport report = next.save(folder.path(), with_moves(3));
   BOOST_TEST(report.edited.empty());
-  BOOST_TEST(addresses_at_risk(report) == named_once);
+  BOOST_TEST(addresses_at_risk(report) == "");
   // Only the journal still has the version of `app` from which this move starts.
   BOOST_TEST(report.moves.at("app").moves.at(0).from == "terraform_data.second");
   BOOST_TEST(folder.sites_moves_other_than({"first", "second", "third"}) == "");
@@ -246,7 +225,7 @@ BOOST_AUTO_TEST_CASE(a_manifest_of_version_2_is_still_current) {
 
 BOOST_AUTO_TEST_CASE(an_unchanged_save_reports_only_the_recorded_missing_move) {
   const StoredProject folder("0.5/project");
-  const SaveReport report = stored_data::shop("third").save(folder.path(), with_moves(3));
+  const SaveReport report = stored_data::shop("third").save(folder.path());
   BOOST_TEST_CONTEXT(report.text()) {
     BOOST_TEST(!report.has_changes());
     BOOST_TEST(report.warnings.empty());
@@ -259,28 +238,11 @@ BOOST_AUTO_TEST_CASE(an_unchanged_save_reports_only_the_recorded_missing_move) {
 BOOST_AUTO_TEST_CASE(the_next_save_continues_the_moves_of_a_manifest_of_version_2) {
   const StoredProject folder("0.5/project");
   const SaveReport report = stored_data::shop("fourth").save(
-      folder.path(), {.moves = MoveHistory{.version = 4, .drop_before = 3}});
+      folder.path(),
+      tfpp_test::accepting_all({.moves = MoveHistory{.version = 4, .drop_before = 3}}));
   BOOST_TEST(addresses_at_risk(report) == "");
   BOOST_TEST(folder.sites_moves_other_than({"second", "third", "fourth"}) == "");
   BOOST_TEST(hand_written_in(folder.path()) == hand_written_in(stored("0.5/project")));
-}
-
-BOOST_AUTO_TEST_CASE(a_manifest_of_version_2_tells_what_an_edit_by_hand_puts_at_risk) {
-  const std::tuple<const char*, const char*, const char*> edits[] = {
-      {"app/teams.json", R"({"red": 1})", "terraform_data.team"},
-      {"app/users/dev.json", "{}", "terraform_data.user"},
-      {"edge/prod.tfvars", "sites = { east = 3 }\n", "terraform_data.site"},
-      {"envs/test.tfvars", "sites = { one = 7 }\n", "terraform_data.site"},
-      {"edge/prod.tfbackend", "key = \"other\"\n", "prod.tfbackend"},
-      {"envs/test.tfbackend", "key = \"other\"\n", "envs/test.tfbackend"},
-      {"legacy/main.tf", R"(module "queue" { source = "../modules/queue" })",
-       "terraform_data.archive"}};
-  for (const auto& [file, content, at_risk] : edits) {
-    const StoredProject folder("0.5/project");
-    folder.write({{file, content}});
-    const std::string report = stored_data::shop("third").save(folder.path(), with_moves(4)).text();
-    BOOST_TEST(report.find(at_risk) != std::string::npos, file << ": " << report);
-  }
 }
 
 /// Returns the third version of `shop`, but `store` has only its database, under this name.
@@ -302,7 +264,8 @@ BOOST_AUTO_TEST_CASE(a_file_that_a_save_only_found_is_not_removed) {
 
 BOOST_AUTO_TEST_CASE(a_move_to_an_address_that_was_deleted_earlier_is_reported) {
   const StoredProject folder("0.5/project");
-  const ProjectOptions options{.dry_run = true, .moves = MoveHistory{.version = 4}};
+  const ProjectOptions options =
+      tfpp_test::accepting_all({.dry_run = true, .moves = MoveHistory{.version = 4}});
   const SaveReport reused = shop_with_database("cache").save(folder.path(), options);
   BOOST_TEST(addresses_at_risk(reused) == "store terraform_data.orders\n", reused.text());
   BOOST_TEST(addresses_at_risk(shop_with_database("unused").save(folder.path(), options)) == "");
@@ -315,7 +278,7 @@ BOOST_AUTO_TEST_CASE(the_next_save_finishes_an_interrupted_one_with_a_manifest_o
   BOOST_TEST(!next.is_current(folder.path()));
   const SaveReport report = next.save(folder.path(), with_moves(3));
   BOOST_TEST(report.edited.empty());
-  BOOST_TEST(addresses_at_risk(report) == missing_move);
+  BOOST_TEST(report.moves.at("store").moves.at(0).to == "terraform_data.orders");
   BOOST_TEST(report.moves.at("app").moves.at(0).from == "terraform_data.second");
   BOOST_TEST(folder.sites_moves_other_than({"first", "second", "third"}) == "");
   BOOST_TEST(hand_written_in(folder.path()) == hand_written_in(stored("0.5/interrupted")));
@@ -351,7 +314,8 @@ BOOST_AUTO_TEST_CASE(the_variable_file_of_a_former_root_does_not_apply_to_the_ot
 BOOST_AUTO_TEST_CASE(a_project_with_a_kept_layout_is_current_and_continues_its_moves) {
   const StoredProject folder("0.8/kept_layout");
   BOOST_TEST(gateway("second").is_current(folder.path(), with_kept_layout(3)));
-  BOOST_TEST(addresses_at_risk(gateway("third").save(folder.path(), with_kept_layout(3))) == "");
+  BOOST_TEST(addresses_at_risk(gateway("third").save(
+                 folder.path(), tfpp_test::accepting_moves(with_kept_layout(3)))) == "");
   BOOST_TEST(folder.moves_other_than({"first", "second", "third"}) == "");
   BOOST_TEST(tfpp_test::read_file(folder.path() / "app/main.tf") ==
              "resource \"terraform_data\" \"third\" { input = \"edge\" }\n");
@@ -379,14 +343,15 @@ BOOST_AUTO_TEST_CASE(a_dynamic_block_that_stands_for_a_plain_one_loads_as_that_b
 BOOST_AUTO_TEST_CASE(a_project_whose_module_source_has_a_backslash_saves_without_a_loss) {
   const StoredProject folder("0.10/backslash");
   ProjectOptions options = with_moves(2);
-  options.refuse_losses = true;
+  options.accepted_losses.clear();
   BOOST_TEST(stored_data::queues().is_current(folder.path(), options));
   BOOST_TEST(addresses_at_risk(stored_data::queues().save(folder.path(), options)) == "");
 }
 
 BOOST_AUTO_TEST_CASE(a_rule_that_was_saved_with_the_iterator_once_does_not_hide_a_move) {
   const StoredProject folder("0.10/listeners");
-  BOOST_TEST(addresses_at_risk(listeners("second").save(folder.path(), listener_options(2))) == "");
+  BOOST_TEST(addresses_at_risk(listeners("second").save(
+                 folder.path(), tfpp_test::accepting_moves(listener_options(2)))) == "");
   const Document expected =
       Document().add(Moved("aws_security_group.first", "aws_security_group.second"),
                      Moved("aws_security_group.first_native", "aws_security_group.second_native"));

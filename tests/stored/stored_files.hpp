@@ -2,6 +2,7 @@
 // Finds and copies the files in data/, which earlier releases wrote.
 #pragma once
 
+#include "support/answers.hpp"
 #include "support/scratch_directory.hpp"
 #include <tfpp/project.hpp>
 
@@ -50,7 +51,7 @@ struct StoredFolder : tfpp_test::ScratchDirectory {
 };
 
 inline tfpp::ProjectOptions with_moves(unsigned version) {
-  return {.moves = tfpp::MoveHistory{.version = version}};
+  return tfpp_test::accepting_moves({.moves = tfpp::MoveHistory{.version = version}});
 }
 
 /// Returns a line with the root and the address of each object that a save may lose.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 // Saves several versions of random configurations in a row, and lets Terraform apply each to the
 // states of earlier ones. The IDs in the states show which objects were destroyed.
+#include "support/answers.hpp"
 #include "support/random_refactoring.hpp"
 #include "support/terraform.hpp"
 #include "support/without_settings.hpp"
@@ -130,7 +131,7 @@ provider "terraform" { alias = "west" }
     Root root("root");
     for (const auto& [path, text] : files) root.file(path, text);
     const Project project = Project().add(root);
-    const ProjectOptions options{.moves = MoveHistory{}};
+    const ProjectOptions options = tfpp_test::accepting_all();
     SaveReport report = project.save(out_.path(), options);
     BOOST_TEST(project.is_current(out_.path(), options));
     BOOST_TEST_REQUIRE(directory_.init({.run = without_settings()}));

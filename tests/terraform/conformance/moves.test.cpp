@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 // Applies one version of a configuration, and plans the next with the suggested `moved` blocks.
+#include "support/answers.hpp"
 #include "support/hostile_text.hpp"
 #include "support/terraform.hpp"
 #include "support/without_settings.hpp"
@@ -112,7 +113,7 @@ BOOST_AUTO_TEST_CASE(suggested_moves_keep_every_object, *tfpp_test::random_test(
                                      out.path() / "root");
     BOOST_TEST_REQUIRE(directory.init({.run = without_settings()}));
     BOOST_TEST_REQUIRE(directory.apply({.run = without_settings()}));
-    const SaveReport report = after.project().save(out.path(), {.moves = MoveHistory{}});
+    const SaveReport report = after.project().save(out.path(), tfpp_test::accepting_all());
     BOOST_TEST(report.moves.at("root").moves.size() > 30U);
     BOOST_TEST_REQUIRE(directory.init({.run = without_settings()}));
     BOOST_TEST(testing::is_no_op(directory.plan({.run = without_settings()})));

@@ -53,7 +53,7 @@ void expect_usable(const fs::path& folder) {
   BOOST_TEST(load_schemas(folder / "schemas")->save_packed(folder / "all.tfpp-schemas"));
   BOOST_TEST(!load_packed(folder / "all.tfpp-schemas")->providers().empty());
   BOOST_TEST(detail::system::remove_file(PathText(folder / "all.tfpp-schemas")));
-  BOOST_TEST(Project().save(folder).removed.size() == 4U);
+  BOOST_TEST(Project().save(folder, {.accepted_losses = {"*"}}).removed.size() == 4U);
 }
 
 BOOST_AUTO_TEST_SUITE(operating_system)
@@ -119,7 +119,7 @@ BOOST_AUTO_TEST_CASE(paths_may_be_longer_than_260_characters) {
   const std::string path = name + '/' + name + '/' + name;
   tfpp::Project().add(tfpp::Root(path).file("main.tf.json", sample())).save(folder.path());
   BOOST_TEST((*tfpp::load_directory(folder.path() / path) == sample()));
-  BOOST_TEST(tfpp::Project().save(folder.path()).removed.size() == 1U);
+  BOOST_TEST(tfpp::Project().save(folder.path(), {.accepted_losses = {"*"}}).removed.size() == 1U);
   BOOST_TEST(!fs::exists(folder.path() / name));
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 // A project that is laid over its folder, and law S5: it has the verdicts of that folder after the
 // save.
+#include "support/answers.hpp"
 #include "support/folder_contents.hpp"
 #include "support/hostile_text.hpp"
 #include "support/written.hpp"
@@ -30,7 +31,7 @@ using tfpp_test::Files;
 using tfpp_test::rejects;
 using tfpp_test::says;
 
-ProjectOptions strict() { return {.moves = MoveHistory{}, .refuse_losses = true}; }
+ProjectOptions strict() { return tfpp_test::accepting_moves(); }
 
 Document hcl(const std::string& text) { return *load(text, {.name = "main.tf"}); }
 
@@ -126,7 +127,7 @@ BOOST_AUTO_TEST_CASE(a_directory_that_the_save_removes_is_not_seen) {
     Project(project).add(LocalModule("modules/m").add(Output("o").value(1))).save(repo.out);
     const Diagnostics found = check(project);
     const bool has_plan = plan_offline(project).at("app").ok;
-    project.save(repo.out);
+    project.save(repo.out, tfpp_test::accepting_all());
     const LoadedDirectory saved = load_directory(repo.out / "app");
     BOOST_TEST(exists(repo.out / "modules") == kept.starts_with("modules"));
     BOOST_TEST((findings_in(found) == findings_in(check(saved))), kept << found);
@@ -167,7 +168,7 @@ BOOST_AUTO_TEST_CASE(a_project_has_the_verdicts_of_its_saved_roots, *tfpp_test::
     const Diagnostics found = check(project);
     const Plan plan = plan_offline(project).at("app");
     const bool has_deepest = static_cast<bool>(has_resource(project, "t_c"));
-    project.save(repo.out);
+    project.save(repo.out, tfpp_test::accepting_all());
     const LoadedDirectory saved = load_directory(repo.out / "app");
     const Plan expected = plan_offline(saved);
     BOOST_TEST(plan.ok == expected.ok, plan.diagnostics << expected.diagnostics);
@@ -244,15 +245,14 @@ BOOST_AUTO_TEST_CASE(the_first_generated_file_of_a_root_casts_no_doubt_on_its_da
   BOOST_TEST(repo.doubts_of(repo.with("output o { value = 1 }")) == "");
 }
 
-BOOST_AUTO_TEST_CASE(only_the_loss_of_a_generated_object_is_refused) {
+BOOST_AUTO_TEST_CASE(the_loss_of_a_generated_or_a_hand_written_object_is_refused) {
   const Repository repo{{"app/hand.tf", "resource t_a by_hand { count = local.n }"}};
   BOOST_TEST(repo.doubts_of(repo.with("locals { n = 2 }\nresource t_b own {}")) == "");
   BOOST_TEST(rejects([&] { return repo.with("locals { n = 2 }").save(repo.out, strict()); },
                      {"app:t_b.own"}));
-  BOOST_TEST(repo.with("locals { n = 1 }\nresource t_b own {}")
-                 .save(repo.out, strict())
-                 .text()
-                 .starts_with("losses in app:\nt_a.by_hand[1] would be destroyed"));
+  BOOST_TEST(
+      rejects([&] { return repo.with("locals { n = 1 }\nresource t_b own {}").save(repo.out); },
+              {"app:t_a.by_hand[1]"}));
 }
 
 BOOST_AUTO_TEST_CASE(moving_a_block_into_or_out_of_the_program_is_no_loss_and_no_doubt) {
@@ -290,7 +290,7 @@ BOOST_AUTO_TEST_CASE(such_a_move_hides_no_loss_and_no_rename) {
       repo.doubts_of(repo.with("resource t_a a {}\nresource t_b old {}\nresource t_c c {}")) == "");
   repo.write({{"app/hand.tf", "output o { value = t_b.new.id }\nresource t_a a {}"}});
   BOOST_TEST(rejects([&] { return repo.with("resource t_b new {}").save(repo.out, strict()); },
-                     {"destroy\n  app:t_c.c"}));
+                     {"lose them:\n  app:t_c.c"}));
   BOOST_TEST(repo.doubts_of(repo.with("resource t_b new {}\nresource t_c c {}")) ==
              "moves in app:\nt_b.old -> t_b.new (same content)\n");
 }
@@ -317,10 +317,6 @@ BOOST_AUTO_TEST_CASE(an_edit_of_a_generated_file_is_shown_and_passes_once_the_pr
   repo.write({{"app/gen.tf", call("1.1.0")}});
   BOOST_TEST(rejects([&] { return repo.with(call("1.0.0")).save(repo.out, strict()); },
                      {"~ module.net", R"(~ version: "1.0.0" -> "1.1.0")"}));
-  // A released program still stops here.
-  BOOST_CHECK_THROW(
-      Project().add(Root("app").file("gen.tf", hcl(call("1.1.0")))).save(repo.out, strict()),
-      Error);
   BOOST_TEST(repo.with(call("1.1.0")).save(repo.out, strict()).edited.empty());
   BOOST_TEST(repo.with(call("1.1.0")).is_current(repo.out, strict()));
   repo.write({{"app/gen.tf", "# Keep this version.\n" + call("1.1.0")}});
@@ -377,11 +373,11 @@ BOOST_AUTO_TEST_CASE(one_save_removes_a_root_and_leaves_the_project_current) {
     return project;
   };
   BOOST_TEST(repo.doubts_of(version({"a", "b"}, {"a", "b"})) == "");
-  BOOST_TEST(says(repo.doubts_of(version({"a"}, {"a", "b"})),
+  BOOST_TEST(says(version({"a"}, {"a", "b"}).save(repo.out, {.accepted_losses = {"b"}}).text(),
                   {"the root b is gone, but the project still writes b/terraform.tfvars"}));
   BOOST_TEST(version({"a"}, {"a", "b"}).is_current(repo.out, strict()));
   BOOST_TEST(repo.doubts_of(version({"a"}, {"a", "b"})) == "");
-  BOOST_TEST(repo.doubts_of(version({"a"}, {"a"})) == "");
+  BOOST_TEST(version({"a"}, {"a"}).save(repo.out, {.accepted_losses = {"b"}}).moves.empty());
   BOOST_TEST(repo.manifest().find("former_roots") == std::string::npos);
 }
 
@@ -449,7 +445,7 @@ BOOST_AUTO_TEST_CASE(the_layout_of_a_type_decides_no_instances) {
   };
   with("set(object({\n  a = optional(string) # A name.\n}))").save(repo.out, strict());
   BOOST_TEST(repo.doubts_of(with("set(object({ a = optional(string) }))")) == "");
-  BOOST_TEST(says(repo.doubts_of(with("set(object({}))")), {"cannot be compared"}));
+  BOOST_TEST(rejects([&] { return with("set(object({}))").save(repo.out); }, {"app:t_a.a[*]"}));
 }
 
 BOOST_AUTO_TEST_CASE(the_layout_of_an_expression_changes_no_remote_module) {

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
+#include "support/answers.hpp"
 #include "support/folder_contents.hpp"
 #include "support/written.hpp"
 #include <tfpp/project.hpp>
@@ -87,7 +88,9 @@ BOOST_AUTO_TEST_CASE(line_ends_from_a_checkout_are_not_edits) {
   BOOST_TEST((files_in(out.path()) == before));
   BOOST_TEST(one_resource("a", 2).save(out.path()).written.size() == 1U);
   save_with_crlf(one_resource("a"));
-  BOOST_TEST(Project().file("a", "x\r\n").save(out.path()).removed.size() == 1U);
+  BOOST_TEST(
+      Project().file("a", "x\r\n").save(out.path(), tfpp_test::accepting_all()).removed.size() ==
+      1U);
   // The program's own change of line ends is saved.
   BOOST_TEST(Project().file("a", "x\n").save(out.path()).written.size() == 1U);
   out.write({{"a", "y\r\n"}});
@@ -126,7 +129,7 @@ BOOST_AUTO_TEST_CASE(files_of_other_origin_are_replaced_only_on_request) {
   out.write({{"app/main.tf.json", "{}"}, {"app/terraform.tfstate", "state"}});
   BOOST_TEST(rejects([&] { return one_resource("a").save(out.path()); }, {"app/main.tf.json"}));
   BOOST_TEST(one_resource("a").save(out.path(), {.overwrite_edits = true}).edited.size() == 1U);
-  BOOST_TEST(Project().save(out.path()).removed.size() == 1U);
+  BOOST_TEST(Project().save(out.path(), tfpp_test::accepting_all()).removed.size() == 1U);
   BOOST_TEST(files_in(out.path()).at("app/terraform.tfstate") == "state");
 }
 
@@ -200,7 +203,7 @@ BOOST_AUTO_TEST_CASE(check_names_the_file_and_the_line_of_each_mistake) {
 BOOST_AUTO_TEST_CASE(recorded_moves_form_a_chain_until_they_expire) {
   const Folder out;
   const auto moves_after = [&](std::string_view name, MoveHistory history) {
-    one_resource(name).save(out.path(), {.moves = history});
+    one_resource(name).save(out.path(), tfpp_test::accepting_all({.moves = history}));
     std::string moves;
     const Loaded moved = load_file(out.path() / "app/moved.tf.json");
     for (const BlockView& block : moved.partial().blocks())

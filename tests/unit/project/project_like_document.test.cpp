@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
+#include "support/answers.hpp"
 #include "support/folder_contents.hpp"
 #include "support/offline_plans.hpp"
 #include "support/written.hpp"
@@ -73,10 +74,10 @@ BOOST_AUTO_TEST_CASE(roots_may_differ_only_in_the_prefix_of_their_workspaces) {
   };
   const tfpp_test::ScratchDirectory out;
   Project project = Project().add(root("net", "net"));
-  project.save(out.path(), {.moves = MoveHistory{}});
+  project.save(out.path(), tfpp_test::accepting_all());
   for (const char* name : {"app", "db"}) {
     const SaveReport report =
-        project.add(root(name, name)).save(out.path(), {.moves = MoveHistory{}});
+        project.add(root(name, name)).save(out.path(), tfpp_test::accepting_all());
     BOOST_TEST(report.moves.empty(), report);
     BOOST_TEST(says(report.warnings.at(0), {"in the workspace default"}));
     BOOST_TEST(!check(project).has_errors());
@@ -95,7 +96,7 @@ BOOST_AUTO_TEST_CASE(roots_with_partial_backends_may_have_equal_settings) {
     return out;
   };
   const tfpp_test::ScratchDirectory out;
-  const ProjectOptions options{.moves = MoveHistory{}, .refuse_losses = true};
+  const ProjectOptions options = tfpp_test::accepting_moves();
   BOOST_CHECK_THROW(project("a", false).save(out.path(), options), Error);
   BOOST_TEST(!check(project("a", true)).has_errors());
   BOOST_TEST(

@@ -137,6 +137,10 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
   ///
   ///     std::cout << project.save("out");   // 2 written, 3 unchanged, 1 removed
   ///
+  /// It compares the project with the version in the folder. If an object may lose its address or
+  /// its state, or the contents of a file would vanish, it throws. The message proposes moves, and
+  /// ends with the `ProjectOptions::accepted_moves` and `accepted_losses` that let the save go on.
+  ///
   /// The folder's `.tfpp-manifest.json` lists the generated files. If a save is interrupted, the
   /// next one starts from the last complete version. A second save into the folder waits for a
   /// minute.
@@ -145,19 +149,18 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
   ///   replaced or removed, if the source of a copy would change, if a link leads out of the
   ///   folder, if a file is in the way of a directory or the reverse, if a module or root is
   ///   missing, if roots form a cycle or have one state, if a backend cannot be read by another
-  ///   root, if a document cannot be written, or if `refuse_losses` or `refuse_deletions` finds a
-  ///   loss. Also if a system call fails.
+  ///   root, if a document cannot be written, or if a move or a loss is not accepted.
+  ///   Also if a system call fails.
   SaveReport save(const PathText& folder, const ProjectOptions& options = {}) const;
 
   /// Passes if `save` would change nothing, and the manifest exists. Otherwise the message says how
-  /// each file differs. With `moves`, it also fails until a save has recorded the objects that were
-  /// changed or added by hand. After a save with moves, it does so for hand-written roots even
-  /// without that option. What `save` would only report, such as a state that two roots may share,
+  /// each file differs. What `save` would only report, such as a state that two roots may share,
   /// is in the message and does not fail it. To fail on that, test the report of a dry run.
   ///
   ///     if (const auto current = project.is_current("out"); !current) std::cerr << current;
   ///
-  /// @throws Error if `save` would, except for edited files, which fail the verdict.
+  /// @throws Error if `save` would, except for edited files and for moves and losses that are not
+  ///   accepted, which fail the verdict.
   [[nodiscard]] testing::Verdict is_current(const PathText& folder,
                                             ProjectOptions options = {}) const;
 
@@ -245,9 +248,10 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
 
 /// Saves `project` as the `main` of a generator does: in the folder that `Project::laid_over` has
 /// named, and with `options`. In `argc` and `argv`, the argument
-/// `--overwrite-edits` sets the option of that name, and `--allow-deletions` clears
-/// `refuse_deletions`. Prints the report or the error, and returns the exit status: 0, 1 for an
-/// error, or 2 for another argument.
+/// `--overwrite-edits` sets the option of that name. `--accept-moves` and `--accept-losses` add the
+/// patterns after them to `accepted_moves` and `accepted_losses`, or `*` if there are none. Prints
+/// the report or the error, and returns the exit status: 0, 1 for an error, or 2 for another
+/// argument.
 ///
 ///     int main(int argc, char** argv) { return save_as_command(project(), {}, argc, argv); }
 [[nodiscard]] int save_as_command(const Project& project, ProjectOptions options, int argc,

@@ -5,7 +5,6 @@
 #include <tfpp/write_options.hpp>
 
 #include <map>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -31,22 +30,19 @@ struct ProjectOptions {
   bool overwrite_edits = false;
   /// Writes a source map next to each document; see <tfpp/source_map.hpp>.
   bool source_map = false;
-  /// Compares each root with its saved version, and records what `suggest_moves` finds in the
-  /// root's `moved.tf.json`. Moves that were recorded earlier are kept with or without this option.
-  std::optional<MoveHistory> moves{};
-  /// Makes `save` throw before it writes, if an object would be destroyed that is not among
-  /// `accepted_losses` or in a `removed` block. It needs `moves`.
-  bool refuse_losses = false;
-  /// The addresses that may be destroyed: `aws_sqs_queue.old` in any root, or
-  /// `dev:aws_sqs_queue.old` in one. An address covers its instances, and all that is in a module.
+  /// Says how long the accepted moves stay in each root's `moved.tf.json`.
+  MoveHistory moves{};
+  /// Patterns for the old addresses whose proposed moves are recorded: `aws_sqs_queue.old` in any
+  /// root, or `dev:aws_sqs_queue.old` in one. The new address takes over the object's data and
+  /// secrets.
+  std::vector<std::string> accepted_moves{};
+  /// Patterns for the objects that may be destroyed, such as `dev:module.tenant` or `*`. An entry
+  /// may also name a root or a file. An object for which a move is proposed needs its exact
+  /// address.
   std::vector<std::string> accepted_losses{};
   /// Updates each existing file as `rewrite` does, so that only the lines of a change differ. A
   /// change of layout by hand is then no edit. New files are written as `write` says.
   bool keep_layout = false;
-  /// Makes `save` throw before it deletes a configuration file, unless each block of that file is
-  /// still in its folder, has moved, or is among `accepted_losses`. It protects a variable file
-  /// too, unless its values have only moved to another that Terraform reads in the same way.
-  bool refuse_deletions = false;
 };
 
 /// What `Project::save` did, or would do. Paths are relative to the project's folder, and sorted.
@@ -67,10 +63,9 @@ struct SaveReport {
   /// The states that `copy` left out, by the paths of their sources.
   std::vector<std::string> skipped{};
   /// The roots that may share a state, the hand-written ones that cannot be read or may lose
-  /// objects, the states that stay behind, and the blocks that an edit of a secret may change
-  /// unnoticed.
+  /// objects, and the objects that move while their arguments change.
   std::vector<std::string> warnings{};
-  /// For a dry run: a line for each loss or deletion that would stop the save.
+  /// For a dry run: a line for each move, loss or deletion that would stop the save.
   std::vector<std::string> unaccepted{};
   /// The files that are hand-written from now on; see `Project::hand_back`.
   std::vector<std::string> handed_back{};

@@ -95,7 +95,7 @@ class Assembly {
   /// @throws Error if a folder is missing, if roots form a cycle, or if two files have one path.
   Assembly(const std::vector<Root>& roots, const std::vector<LocalModule>& modules,
            const FolderContent& own, const std::optional<Target>& target,
-           const std::shared_ptr<FolderReader>& reader, bool is_laid_over)
+           const std::shared_ptr<FolderReader>& reader)
       : order_(root_order(roots)),
         target_(target),
         saved_in_(reader->folder()),
@@ -105,7 +105,7 @@ class Assembly {
     for (const LocalModule& module : modules) claim_folder(folders, Access::content(module));
     for (const LocalModule& module : modules) modules_.insert(module.path());
     for (const auto& folder : folders) handed_back_.folders.insert(folder.second->path);
-    if (is_laid_over) hand_written_.emplace(reader, handed_back_);
+    if (!saved_in_.empty()) hand_written_.emplace(reader, handed_back_);
     add_folder(own);
     for (const auto& [path, file] : files_) loose_.insert(path);
     for (const auto& [path, document] : documents_) loose_.insert(path);
@@ -269,25 +269,30 @@ class Assembly {
   [[nodiscard]] FileContents render(const WriteOptions& options,
                                     bool with_source_maps = false) const {
     FileContents out = files_;
-    for (const auto& [path, document] : documents_) {
-      if (const std::string& loss = DocumentAccess::loss(document); !loss.empty())
-        fail({path, ": ", loss});
-      WriteOptions own = options;
-      own.override_file = own.override_file || is_override_name(path);
-      out[path].is_rendered = true;
-      try {
-        out[path].text = FileText(text_in_syntax(document, own, file_syntax(path)));
-      } catch (const Error& error) {
-        fail({path, ": ", error.what()});
-      }
-      if (!with_source_maps || holds_values(document.kind())) continue;
-      const std::string map = joined({path, source_map_suffix});
-      if (!out.try_emplace(
-                  map, FileContent{FileText(source_map_text(document, path, out[path].text.str()))})
-               .second)
-        fail({"the project has a file ", map, ", which is the name of a source map"});
-    }
+    for (const auto& [path, document] : documents_)
+      render_into(out, path, options, with_source_maps);
     return out;
+  }
+
+  /// Adds the bytes of the document at `path` to `out`.
+  void render_into(FileContents& out, const std::string& path, WriteOptions options,
+                   bool with_source_map) const {
+    const Document& document = documents_.at(path);
+    if (const std::string& loss = DocumentAccess::loss(document); !loss.empty())
+      fail({path, ": ", loss});
+    options.override_file = options.override_file || is_override_name(path);
+    out[path].is_rendered = true;
+    try {
+      out[path].text = FileText(text_in_syntax(document, options, file_syntax(path)));
+    } catch (const Error& error) {
+      fail({path, ": ", error.what()});
+    }
+    if (!with_source_map || holds_values(document.kind())) return;
+    const std::string map = joined({path, source_map_suffix});
+    if (!out.try_emplace(
+                map, FileContent{FileText(source_map_text(document, path, out[path].text.str()))})
+             .second)
+      fail({"the project has a file ", map, ", which is the name of a source map"});
   }
 
  private:

@@ -39,17 +39,19 @@ class HandWrittenFiles {
     if (has_conflict(text->str())) {
       generated_ = Manifest::files_in_conflict(text->str());
     } else {
-      const Manifest manifest = Manifest::parse(text->str(), reader_->path_of(manifest_file));
-      for (const auto& file : manifest.files) {
+      manifest_ = Manifest::parse(text->str(), reader_->path_of(manifest_file));
+      for (const auto& file : manifest_.files) {
         generated_.insert(file.first);
-        if (!manifest.layout_mark_of(file.first).empty()) with_kept_layout_.insert(file.first);
+        if (!manifest_.layout_mark_of(file.first).empty()) with_kept_layout_.insert(file.first);
       }
-      for (const auto& file : manifest.history.originals) with_kept_layout_.insert(file.first);
+      for (const auto& file : manifest_.history.originals) with_kept_layout_.insert(file.first);
     }
     std::erase_if(generated_, [&](const std::string& path) { return handed_back.has(path); });
   }
 
   [[nodiscard]] FolderReader& reader() const noexcept { return *reader_; }
+  /// It is empty if the folder has none, or if it has a merge conflict.
+  [[nodiscard]] const Manifest& manifest() const noexcept { return manifest_; }
   /// Returns the files that the last save wrote.
   [[nodiscard]] const std::set<std::string>& generated() const noexcept { return generated_; }
 
@@ -87,6 +89,7 @@ class HandWrittenFiles {
 
  private:
   std::shared_ptr<FolderReader> reader_;
+  Manifest manifest_{};
   std::set<std::string> generated_{};
   std::set<std::string> with_kept_layout_{};
 };

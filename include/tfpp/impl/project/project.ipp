@@ -101,12 +101,8 @@ TFPP_INLINE Assembly assembly_of(const Project& project, const std::optional<Tar
                                  const std::string& directory) {
   const std::string folder =
       saved_folder_of(Access::own_files(project), project.in_order(), directory);
-  return {project.roots(),
-          project.modules(),
-          Access::own_files(project),
-          target,
-          std::make_shared<FolderReader>(folder),
-          !folder.empty()};
+  return {project.roots(), project.modules(), Access::own_files(project), target,
+          std::make_shared<FolderReader>(folder)};
 }
 
 TFPP_INLINE void edit_folders(const std::vector<FolderContent*>& folders, ModuleEdit edit) {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/advice.hpp"
+#include "support/answers.hpp"
 #include <tfpp/project.hpp>
 #include <tfpp/refactor.hpp>
 
@@ -103,12 +104,12 @@ BOOST_AUTO_TEST_CASE(advice_on_a_saved_project_does_not_hide_a_loss) {
   const ScratchDirectory before;
   const ScratchDirectory after;
   const Project first = Project().add(Root("app").add(server()));
-  first.save(before.path(), {.moves = MoveHistory{}});
-  first.save(after.path(), {.moves = MoveHistory{}});
+  first.save(before.path(), tfpp_test::accepting_all());
+  first.save(after.path(), tfpp_test::accepting_all());
   const LoadedDirectory earlier = load_directory(before.path() / "app");
   const Root emptied = Root("app").add(Variable("unused"));
   BOOST_TEST(says(keeps_addresses(earlier, emptied).message(), {"pass that directory"}));
-  Project().add(emptied).save(after.path(), {.moves = MoveHistory{}});
+  Project().add(emptied).save(after.path(), tfpp_test::accepting_all());
   BOOST_TEST(result_of(keeps_addresses(earlier, load_directory(after.path() / "app"))) == "fails");
 }
 
@@ -122,12 +123,12 @@ BOOST_AUTO_TEST_CASE(a_moved_block_does_not_hide_a_loss) {
 
 BOOST_AUTO_TEST_CASE(advice_to_save_with_moves_reports_the_loss) {
   const ScratchDirectory folder;
-  Project().add(Root("app").add(server())).save(folder.path(), {.moves = MoveHistory{}});
+  Project().add(Root("app").add(server())).save(folder.path(), tfpp_test::accepting_all());
   folder.write({{"web/own.tf", "locals {}"}});
   const Root renamed = Root("web").add(server());
   const Verdict verdict = keeps_addresses(load_directory(folder.path() / "app"), renamed);
   BOOST_TEST(says(verdict.message(), {"save the project with moves"}));
-  const SaveReport report = Project().add(renamed).save(folder.path(), {.moves = MoveHistory{}});
+  const SaveReport report = Project().add(renamed).save(folder.path(), tfpp_test::accepting_all());
   BOOST_TEST(says(report.text(), {"the state of app", "left behind"}));
 }
 

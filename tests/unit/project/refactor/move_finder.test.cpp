@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
+#include "support/answers.hpp"
 #include "support/scratch_directory.hpp"
 #include "support/written.hpp"
 #include <tfpp/impl/files/schema/module_schemas.hpp>
@@ -66,8 +67,8 @@ struct History {
   std::string save(const Files& files) const {
     Root root("app");
     for (const auto& [path, text] : files) root.file(path, text);
-    SaveReport report = Project().add(root).save(out.path(), {.moves = MoveHistory{}});
-    BOOST_TEST(Project().add(root).is_current(out.path(), {.moves = MoveHistory{}}));
+    SaveReport report = Project().add(root).save(out.path(), tfpp_test::accepting_all());
+    BOOST_TEST(Project().add(root).is_current(out.path(), tfpp_test::accepting_all()));
     return brief(report.moves["app"].text());
   }
   [[nodiscard]] std::string recorded() const {
@@ -313,7 +314,7 @@ BOOST_AUTO_TEST_CASE(the_files_of_an_earlier_save_do_not_count_as_the_users) {
   const History history;
   history.save({{"old.tf", thing("a", "1")}});
   const Project next = Project().add(Root("app").file("new.tf", thing("b", "1")));
-  BOOST_TEST(says(next.save(history.out.path() / "app/../", {.moves = MoveHistory{}}).text(),
+  BOOST_TEST(says(next.save(history.out.path() / "app/../", tfpp_test::accepting_all()).text(),
                   {"terraform_data.a -> terraform_data.b"}));
 }
 
@@ -329,7 +330,8 @@ BOOST_AUTO_TEST_CASE(the_moves_of_a_root_outlive_its_files) {
   const History history;
   history.save({{"main.tf", thing("a", "1")}});
   history.save({{"main.tf", thing("b", "1")}});
-  BOOST_TEST(says(Project().save(history.out.path()).text(), {"no longer in the project"}));
+  BOOST_TEST(says(Project().save(history.out.path(), tfpp_test::accepting_all()).text(),
+                  {"no longer in the project"}));
   history.save({{"main.tf", thing("b", "1")}});
   BOOST_TEST(history.recorded() == "a > b; ");
 }

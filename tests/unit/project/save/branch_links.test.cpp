@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 // tests/laws/merges.test.cpp lets Git and Terraform judge random branches.
+#include "support/answers.hpp"
 #include "support/folder_contents.hpp"
 #include "support/written.hpp"
 #include <tfpp/project.hpp>
@@ -40,9 +41,7 @@ Project scoped(const std::string& name, int version) {
   return project.add(root_with({(name + "_a").c_str(), (name + "_b").c_str()}, version));
 }
 
-ProjectOptions strict() {
-  return {.overwrite_edits = true, .moves = MoveHistory{}, .refuse_losses = true};
-}
+ProjectOptions strict() { return tfpp_test::accepting_moves({.overwrite_edits = true}); }
 
 /// The folder after a merge in which each changed file has a conflict, with our manifest.
 struct Merge {

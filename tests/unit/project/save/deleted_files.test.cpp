@@ -29,7 +29,7 @@ struct Folder {
   }
 
   tfpp_test::ScratchDirectory top{};
-  ProjectOptions options{.moves = MoveHistory{}, .refuse_losses = true, .refuse_deletions = true};
+  ProjectOptions options{};
 };
 
 BOOST_FIXTURE_TEST_SUITE(deleted_files, Folder)
@@ -51,7 +51,7 @@ BOOST_AUTO_TEST_CASE(values_may_move_only_to_a_file_that_terraform_reads_alike) 
 }
 
 BOOST_AUTO_TEST_CASE(a_wrong_path_to_hand_back_deletes_nothing) {
-  options.refuse_deletions = false;
+  options.accepted_losses = {"*"};
   save(project(root().file("out.tf", Document().add(Output("o").value(1)))));
   BOOST_TEST(rejects([&] { save(project(root()).hand_back("out.tf")); },
                      {"cannot hand back out.tf", "p/out.tf"}));

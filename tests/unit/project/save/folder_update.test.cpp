@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
+#include "support/answers.hpp"
 #include "support/folder_contents.hpp"
 #include "support/hostile_text.hpp"
 #include "support/random_refactoring.hpp"
@@ -53,7 +54,7 @@ Project project_of(const std::vector<Root>& roots) {
 
 Files saved(const Project& project) {
   const Folder out;
-  project.save(out.path());
+  project.save(out.path(), tfpp_test::accepting_all());
   return files_in(out.path());
 }
 
@@ -66,11 +67,11 @@ BOOST_AUTO_TEST_CASE(a_folder_follows_random_projects, *tfpp_test::random_test()
        i < tfpp_test::sampled(500) * tfpp_test::test_rounds() / tfpp_test::sanitized; ++i) {
     std::vector<Root> roots = random_roots(random);
     const Project project = project_of(roots);
-    project.save(out.path());
+    project.save(out.path(), tfpp_test::accepting_all());
     Files files = files_in(out.path());
     BOOST_TEST_REQUIRE((files == saved(project)));
     const auto written_at = std::filesystem::last_write_time(out.path() / manifest_name);
-    BOOST_TEST_REQUIRE(!project.save(out.path()).has_changes());
+    BOOST_TEST_REQUIRE(!project.save(out.path(), tfpp_test::accepting_all()).has_changes());
     BOOST_TEST_REQUIRE(
         (std::filesystem::last_write_time(out.path() / manifest_name) == written_at));
 
@@ -78,13 +79,12 @@ BOOST_AUTO_TEST_CASE(a_folder_follows_random_projects, *tfpp_test::random_test()
     roots.pop_back();
     const std::string edited = gone + "main.tf.json";
     out.write({{edited, files[edited] + ' '}});
-    BOOST_TEST_REQUIRE(
-        tfpp_test::rejects([&] { return project_of(roots).save(out.path()); }, {edited}));
-    BOOST_TEST_REQUIRE(tfpp_test::rejects([&] { return project.save(out.path()); }, {edited}));
+    BOOST_TEST_REQUIRE(tfpp_test::rejects(
+        [&] { return project_of(roots).save(out.path(), tfpp_test::accepting_all()); }, {edited}));
     out.write({{edited, files[edited]}});
     BOOST_TEST_REQUIRE((files_in(out.path()) == files));
 
-    project_of(roots).save(out.path());
+    project_of(roots).save(out.path(), tfpp_test::accepting_all());
     std::erase_if(files, [&](const auto& file) { return file.first.starts_with(gone); });
     Files left = files_in(out.path());
     left[manifest_name] = files[manifest_name];
@@ -135,12 +135,12 @@ TFPP_FAULTY(int, rmdir, (const char* path), (path))
 enum Outcome { no_fault, reported, ignored, killed };
 
 Outcome save_with_fault(const Project& project, const Folder& out, int call, bool kills,
-                        const ProjectOptions& options = {}) {
+                        const ProjectOptions& options = tfpp_test::accepting_all()) {
   const pid_t child = fork();
   if (child == 0) {
     calls_until_fault = call;
     fault_kills = kills;
-    awaits_creation = options.moves.has_value();
+    awaits_creation = true;
     try {
       project.save(out.path(), options);
     } catch (const Error&) {
@@ -185,7 +185,7 @@ BOOST_AUTO_TEST_CASE(the_next_save_repairs_a_fault_at_any_system_call, *tfpp_tes
           BOOST_TEST((files_in(out.path()) == files[1]));
         // The program may have changed since the interrupted run.
         const auto next = random.between<std::size_t>(0, 2);
-        projects[next].save(out.path());
+        projects[next].save(out.path(), tfpp_test::accepting_all());
         BOOST_TEST_REQUIRE((files_in(out.path()) == files[next]));
         if (outcome != no_fault) continue;
         BOOST_TEST(call > 5);
@@ -195,7 +195,7 @@ BOOST_AUTO_TEST_CASE(the_next_save_repairs_a_fault_at_any_system_call, *tfpp_tes
   }
 }
 
-const ProjectOptions with_moves{.moves = MoveHistory{}};
+const ProjectOptions with_moves = tfpp_test::accepting_all();
 
 Project next_version(tfpp_test::RandomRefactoring& refactoring) {
   refactoring.change();
@@ -274,9 +274,6 @@ BOOST_AUTO_TEST_CASE(a_save_that_stops_between_a_root_and_its_module_loses_no_mo
   BOOST_TEST(tfpp_test::says(calling("baz", "b").save(out.path(), with_moves).text(),
                              {"module.foo", "interrupted save"}));
   std::erase_if(left, [](const auto& file) { return file.first.ends_with(".tmp"); });
-  const Folder plain;
-  plain.write(left);
-  BOOST_TEST(tfpp_test::says(project.save(plain.path()).text(), {"its new moves were discarded"}));
   BOOST_TEST((saved_over(left, project) == end));
   left[".tfpp-journal"].pop_back();
   BOOST_TEST(tfpp_test::rejects([&] { return saved_over(left, project); }, {".tfpp-journal"}));
@@ -290,8 +287,8 @@ BOOST_AUTO_TEST_CASE(two_saves_into_one_folder_take_turns) {
   for (int round = 0; round < 20; ++round) {
     const Project projects[] = {project_of(random_roots(random)), project_of(random_roots(random))};
     const Folder out;
-    std::thread first([&] { projects[0].save(out.path()); });
-    BOOST_CHECK_NO_THROW(projects[1].save(out.path()));
+    std::thread first([&] { projects[0].save(out.path(), tfpp_test::accepting_all()); });
+    BOOST_CHECK_NO_THROW(projects[1].save(out.path(), tfpp_test::accepting_all()));
     first.join();
     const Files files = files_in(out.path());
     BOOST_TEST((files == saved(projects[0]) || files == saved(projects[1])));
@@ -302,7 +299,7 @@ BOOST_AUTO_TEST_CASE(a_file_that_only_equals_a_generated_one_is_not_removed) {
   const Folder out;
   out.write({{"src/main.tf", "# mine\n"}, {"notes.txt", "mine"}});
   const Project project = Project().copy("m", out.path() / "src").file("notes.txt", "mine");
-  for (int i = 0; i < 2; ++i) project.save(out.path());
+  for (int i = 0; i < 2; ++i) project.save(out.path(), tfpp_test::accepting_all());
   std::filesystem::remove_all(out.path() / "m");
   std::filesystem::create_directory_symlink("src", out.path() / "m");
   BOOST_TEST(
@@ -329,7 +326,9 @@ BOOST_AUTO_TEST_CASE(no_sequence_of_saves_changes_a_hand_written_file, *tfpp_tes
     if (random.flip()) project.add(LocalModule("twin").copy(".", random.pick(ways)));
     if (random.flip()) project.copy("a/notes.txt", out.path() / "a/notes.txt");
     if (is_edited) project.for_each<Resource>("*", [](Resource& one) { one.set("input", 1); });
-    const auto save = [&] { return project.save(out.path(), {.overwrite_edits = random.flip()}); };
+    const auto save = [&] {
+      return project.save(out.path(), tfpp_test::accepting_all({.overwrite_edits = random.flip()}));
+    };
     if (is_in_place && is_edited) {
       BOOST_TEST(tfpp_test::rejects(save, {"dns/main.tf", "source of a copy"}));
     } else {

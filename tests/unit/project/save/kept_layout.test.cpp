@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 // Law S7: a save that keeps the layout changes only the lines of what has changed.
+#include "support/answers.hpp"
 #include "support/scratch_directory.hpp"
 #include "support/written.hpp"
 #include <tfpp/impl/base/fingerprint.hpp>
@@ -50,7 +51,7 @@ struct Folder {
 
   std::string name = "main.tf";
   tfpp_test::ScratchDirectory top{};
-  ProjectOptions options{.moves = MoveHistory{}, .refuse_losses = true, .keep_layout = true};
+  ProjectOptions options = tfpp_test::accepting_moves({.keep_layout = true});
   SaveReport report{};
 };
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
+#include "support/answers.hpp"
 #include "support/folder_contents.hpp"
 #include "support/written.hpp"
 #include <tfpp/project.hpp>
@@ -19,7 +20,7 @@ using tfpp_test::says;
 using Folder = tfpp_test::ScratchDirectory;
 
 SaveReport save(const Root& root, const Folder& out) {
-  return Project().add(root).save(out.path(), {.moves = MoveHistory{}});
+  return Project().add(root).save(out.path(), tfpp_test::accepting_all());
 }
 
 Root root_with(const std::string& path, const std::string& name) {
@@ -63,7 +64,7 @@ BOOST_AUTO_TEST_CASE(a_variable_file_beside_the_roots_counts) {
     return Project()
         .add(root)
         .file("env/p.tfvars", values)
-        .save(out.path(), {.moves = MoveHistory{}});
+        .save(out.path(), tfpp_test::accepting_all());
   };
   with("n = 1");
   BOOST_TEST(with("n = 2").moves.empty());
@@ -90,79 +91,6 @@ BOOST_AUTO_TEST_CASE(only_the_files_that_a_template_can_read_count) {
   root.file("d/README.md", "");
   BOOST_TEST(save(Root(root).file("d/p.json", R"({"k": 1})"), out).moves.empty());
   BOOST_TEST(says(save(root.file("d/p.json", "{}"), out).text(), {"terraform_data.x"}));
-}
-
-BOOST_AUTO_TEST_CASE(an_edit_by_hand_is_reported_once_if_it_can_change_an_address) {
-  const Root root = Root("a").add(
-      Variable("n"), Module("m").source("../m"),
-      Resource("terraform_data", "x").for_each(expr(R"(jsondecode(file("d/${var.n}/k.json")))")));
-  const Folder out;
-  out.write({{"a/d/p/k.json", R"({"k": 1})"},
-             {"m/main.tf", "resource t_a a {}"},
-             {"env/p.tfvars", "n = 0"}});
-  save(root, out);
-  out.write({{"m/main.tf", "resource t_a a { size = 1 }"}});
-  BOOST_TEST(save(root, out).moves.empty());
-  for (const tfpp_test::Files& edit :
-       {tfpp_test::Files{{"a/d/p/k.json", "{}"}}, tfpp_test::Files{{"env/p.tfvars", "n = 1"}},
-        tfpp_test::Files{{"m/main.tf", "resource t_a b {}"}}}) {
-    out.write(edit);
-    BOOST_TEST(says(save(root, out).text(), {"outside a save with moves"}));
-    BOOST_TEST(save(root, out).moves.empty());
-  }
-}
-
-BOOST_AUTO_TEST_CASE(a_trigger_that_is_edited_by_hand_is_reported_once) {
-  const Root root = Root("a").add(
-      Variable("n"), Variable("m"),
-      Resource("terraform_data", "x").set("triggers_replace", var("n")).set("input", var("m")));
-  const Folder out;
-  out.write({{"a/terraform.tfvars", "n = 1\nm = 1"}});
-  save(root, out);
-  out.write({{"a/terraform.tfvars", "n = 1\nm = 2"}});
-  BOOST_TEST(save(root, out).moves.empty());
-  out.write({{"a/terraform.tfvars", "n = 2\nm = 2"}});
-  BOOST_TEST(says(save(root, out).text(), {"terraform_data.x", "outside a save with moves"}));
-  BOOST_TEST(save(root, out).moves.empty());
-}
-
-BOOST_AUTO_TEST_CASE(a_variable_file_counts_unless_it_belongs_to_another_root) {
-  const Root root = Root("a").add(Variable("n"), Resource("terraform_data", "x").count(var("n")));
-  const Folder out;
-  out.write({{"old/main.tf", "variable n {}\nresource t_a a {}"},
-             {"vars/variables.tf", "variable n {}"},
-             {"m/main.tf", "resource t_a a {}"}});
-  save(root, out);
-  for (const std::string path :
-       {"old/terraform.tfvars", "old/env/p.tfvars", "a/.p.tfvars", "vars/p.tfvars", "m/p.tfvars"}) {
-    out.write({{path, "n = 2"}});
-    save(root, out);
-    out.write({{path, "n = 1"}});
-    BOOST_TEST(save(root, out).moves.empty() == path.starts_with("old"), path);
-  }
-}
-
-BOOST_AUTO_TEST_CASE(a_folder_is_current_only_if_what_was_added_by_hand_is_recorded) {
-  const Root root = Root("a").add(Variable("n"), Resource("terraform_data", "x").count(var("n")));
-  const Folder out;
-  const auto is_current = [&] {
-    return static_cast<bool>(Project().add(root).is_current(out.path(), {.moves = MoveHistory{}}));
-  };
-  save(root, out);
-  for (const tfpp_test::Files& more : {tfpp_test::Files{{"a/h.tf", "resource t_a h {}"}},
-                                       tfpp_test::Files{{"a/mine.tfvars", "n = 2"}},
-                                       tfpp_test::Files{{"a/terraform.tfvars", "n = 3"}}}) {
-    out.write(more);
-    BOOST_TEST(!is_current());
-    BOOST_TEST(save(root, out).moves.empty() == more.contains("a/h.tf"));
-    BOOST_TEST(is_current());
-  }
-  // A personal file is missing from the checkouts of others.
-  for (const char* path : {"a/mine.tfvars", "a/terraform.tfvars"})
-    std::filesystem::remove(out.path() / path);
-  BOOST_TEST(is_current());
-  BOOST_TEST(says(save(Root(root).file("mine.tfvars", "n = 1"), out).text(),
-                  {"terraform_data.x", "mine.tfvars"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_first_save_beside_variables_and_overrides_reports_nothing) {
@@ -201,24 +129,19 @@ BOOST_AUTO_TEST_CASE(a_guard_sees_the_shared_variable_files_of_a_project_that_is
   BOOST_TEST(testing::keeps_addresses(with("n = 2"), with("n = 1")).undecided());
 }
 
-BOOST_AUTO_TEST_CASE(a_secret_counts_by_the_addresses_that_follow_from_it) {
+BOOST_AUTO_TEST_CASE(a_secret_leaves_no_trace_in_the_manifest) {
   const Root root = Root("a").add(
       Variable("s").sensitive(), Variable("on").default_(true),
       Resource("terraform_data", "x").count(expr(R"(var.on && var.s != "off" ? 1 : 0)")),
       Resource("terraform_data", "y")
           .for_each(expr(R"(toset([nonsensitive(substr(var.s, 0, 1))]))")));
-  const Folder out;
-  const auto after = [&](const std::string& secret) {
+  const auto manifest_with = [&](const std::string& secret) {
+    const Folder out;
     out.write({{"a/terraform.tfvars", "s = \"" + secret + '"'}});
-    return save(root, out);
+    save(root, out);
+    return tfpp_test::read_file(out.path() / ".tfpp-manifest.json");
   };
-  after("one");
-  const std::string manifest = tfpp_test::read_file(out.path() / ".tfpp-manifest.json");
-  BOOST_TEST(after("other").moves.empty());
-  BOOST_TEST(tfpp_test::read_file(out.path() / ".tfpp-manifest.json") == manifest);
-  BOOST_TEST(says(after("off").text(), {"terraform_data.x", "outside a save with moves"}));
-  after("one");
-  BOOST_TEST(says(after("two").text(), {"terraform_data.y", "outside a save with moves"}));
+  BOOST_TEST(manifest_with("one") == manifest_with("other"));
 }
 
 BOOST_AUTO_TEST_CASE(a_file_that_is_in_the_way_stops_a_save_before_it_starts) {
@@ -241,7 +164,10 @@ BOOST_AUTO_TEST_CASE(the_unknown_start_of_a_path_may_lead_to_a_shared_file) {
       Resource("terraform_data", "x").for_each(expr(R"(jsondecode(file("${var.n}.json")))")));
   const Folder out;
   const auto with = [&](const char* text) {
-    return Project().add(root).file("data/k.json", text).save(out.path(), {.moves = MoveHistory()});
+    return Project()
+        .add(root)
+        .file("data/k.json", text)
+        .save(out.path(), tfpp_test::accepting_all());
   };
   with(R"({"k": 1})");
   BOOST_TEST(says(with("{}").text(), {"terraform_data.x"}));
@@ -267,35 +193,20 @@ BOOST_AUTO_TEST_CASE(a_block_that_follows_another_is_safe_while_their_keys_stay)
   BOOST_TEST(guard(version("var.v.b", 1)).undecided());
 }
 
-BOOST_AUTO_TEST_CASE(whatever_changes_the_folder_between_two_saves_is_reported) {
-  const Root counted =
-      Root("a").add(Variable("n").default_(3), Resource("terraform_data", "x").count(var("n")));
-  const Folder first_own_file;
-  save(counted, first_own_file);
-  first_own_file.write({{"a/terraform.tfvars", "n = 1"}});
-  BOOST_TEST(says(save(counted, first_own_file).text(), {"terraform_data.x cannot be compared"}));
-
+BOOST_AUTO_TEST_CASE(a_deleted_generated_file_hides_no_rename) {
   const Folder deleted;
   save(root_with("a", "x"), deleted);
   std::filesystem::remove(deleted.path() / "a/main.tf.json");
-  BOOST_TEST(says(save(root_with("a", "y"), deleted).text(), {"terraform_data.x"}));
-
-  const Folder without_moves;
-  save(root_with("a", "x"), without_moves);
-  Project().add(root_with("a", "y")).save(without_moves.path());
-  BOOST_TEST(says(save(root_with("a", "y"), without_moves).text(), {"terraform_data.x"}));
-
-  const Folder never_recorded;
-  Project().add(root_with("a", "x")).save(never_recorded.path());
-  std::filesystem::remove(never_recorded.path() / "a/main.tf.json");
-  BOOST_TEST(says(save(root_with("a", "y"), never_recorded).text(), {"edited or deleted"}));
+  BOOST_TEST(tfpp_test::rejects([&] { return save(root_with("a", "y"), deleted); },
+                                {R"(Moved("terraform_data.x", "terraform_data.y"))"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_version_with_errors_hides_no_rename) {
   const Folder out;
   save(root_with("a", "x"), out);
   save(Root("a").file("main.tf", "resource {"), out);
-  BOOST_TEST(says(save(root_with("a", "y"), out).text(), {"terraform_data.x"}));
+  BOOST_TEST(
+      tfpp_test::rejects([&] { return save(root_with("a", "y"), out); }, {"a:terraform_data.x"}));
 }
 
 BOOST_AUTO_TEST_CASE(harmless_edits_by_hand_are_not_reported) {
@@ -313,7 +224,8 @@ BOOST_AUTO_TEST_CASE(harmless_edits_by_hand_are_not_reported) {
 
 BOOST_AUTO_TEST_CASE(a_new_move_outlives_the_limit_that_was_set_before_it) {
   const Folder out;
-  const ProjectOptions options{.moves = MoveHistory{.version = 4, .drop_before = 5}};
+  const ProjectOptions options =
+      tfpp_test::accepting_all({.moves = MoveHistory{.version = 4, .drop_before = 5}});
   for (const char* name : {"x", "y", "y"})
     Project().add(root_with("a", name)).save(out.path(), options);
   BOOST_TEST(says(tfpp_test::read_file(out.path() / "a/moved.tf.json"), {"terraform_data.x"}));
@@ -339,21 +251,9 @@ BOOST_AUTO_TEST_CASE(a_move_that_the_manifest_has_lost_is_kept) {
   save(root_with("a", "y"), out);
   Project()
       .add(root_with("a", "z"))
-      .save(out.path(), {.overwrite_edits = true, .moves = MoveHistory{}});
+      .save(out.path(), tfpp_test::accepting_all({.overwrite_edits = true}));
   BOOST_TEST(says(to_json(*load_file(out.path() / "a/moved.tf.json")),
                   {"terraform_data.x", "terraform_data.y", "terraform_data.z"}));
-}
-
-BOOST_AUTO_TEST_CASE(a_folder_is_not_current_while_a_warning_is_due) {
-  const Folder out;
-  const Body state{{"path", "../s.tfstate"}};
-  save(root_with("a", "x").backend("local", state), out);
-  const Project renamed = Project().add(root_with("b", "y").backend("local", state));
-  renamed.save(out.path());
-  const ProjectOptions options{.moves = MoveHistory{}};
-  BOOST_TEST(says(renamed.is_current(out.path(), options).message(), {"the root a"}));
-  BOOST_TEST(says(renamed.save(out.path(), options).text(), {"the root a"}));
-  BOOST_TEST(renamed.is_current(out.path(), options));
 }
 
 BOOST_AUTO_TEST_CASE(line_ends_that_stay_on_the_disk_move_nothing) {
@@ -368,21 +268,6 @@ BOOST_AUTO_TEST_CASE(line_ends_that_stay_on_the_disk_move_nothing) {
   BOOST_TEST(!save(root, out).has_changes());
   BOOST_TEST(save(root, out).moves.empty());
 }
-
-#ifndef _WIN32
-BOOST_AUTO_TEST_CASE(a_variable_file_counts_behind_a_link_to_a_directory) {
-  const Root root = Root("a").add(Variable("n"), Resource("terraform_data", "x").count(var("n")));
-  const Folder out;
-  const Folder other;
-  other.write({{"p.tfvars", "n = 2"}});
-  std::filesystem::create_directory(out.path() / "a");
-  std::filesystem::create_directory_symlink(other.path(), out.path() / "a/envs");
-  std::filesystem::create_directory_symlink(out.path(), other.path() / "back");
-  save(root, out);
-  other.write({{"p.tfvars", "n = 1"}});
-  BOOST_TEST(says(save(root, out).text(), {"terraform_data.x"}));
-}
-#endif
 
 BOOST_AUTO_TEST_CASE(removing_a_moved_block_of_the_program_is_reported_once) {
   const Folder out;
@@ -399,7 +284,9 @@ BOOST_AUTO_TEST_CASE(a_move_to_the_address_of_a_deleted_object_is_reported_until
     save(root_with("a", "x").add(Resource("terraform_data", "y")), out);
     save(root_with("a", "x"), out);
     const SaveReport report =
-        Project().add(root_with("a", "y")).save(out.path(), {.moves = MoveHistory{2, oldest}});
+        Project()
+            .add(root_with("a", "y"))
+            .save(out.path(), tfpp_test::accepting_all({.moves = MoveHistory{2, oldest}}));
     BOOST_TEST(report.moves.at("a").moves.size() == 1U);
     BOOST_TEST(report.moves.at("a").unknown.size() == (oldest == 0 ? 1U : 0U), report);
   }
@@ -455,33 +342,6 @@ BOOST_AUTO_TEST_CASE(whatever_takes_an_object_away_from_its_removed_block_is_rep
   }
 }
 
-BOOST_AUTO_TEST_CASE(an_edit_of_a_variable_file_is_reported_only_if_it_can_change_an_address) {
-  struct Edit {
-    const char* keys;
-    const char* before;
-    const char* after;
-    bool is_reported;
-  };
-  for (const auto& [keys, before, after, is_reported] : std::vector<Edit>{
-           {"var.u", "u = {b = 1, a = 1}", "u = {a = 2, b = 1}", false},
-           {"var.u", "u = {b = 1, a = 1}", "u = {a = 1}", true},
-           {"var.u", "s = {}", "s = {}\nu = {}", true},
-           {"var.on ? var.u : {}", "on = false\nu = {a = 1}", "on = false\nu = {b = 1}", true},
-           {"nonsensitive(var.s[terraform.workspace])", "s = {p = {a = 1}}", "s = {p = {a = 2}}",
-            false}}) {
-    const Root root =
-        Root("a").add(Variable("u").default_(Object{}), Variable("on"), Variable("s").sensitive(),
-                      Resource("terraform_data", "x").for_each(expr(keys)));
-    for (const char* path : {"a/terraform.tfvars", "a/dev.tfvars"}) {
-      const Folder out;
-      out.write({{path, before}});
-      save(root, out);
-      out.write({{path, after}});
-      BOOST_TEST(save(root, out).moves.empty() != is_reported, path << ": " << after);
-    }
-  }
-}
-
 BOOST_AUTO_TEST_CASE(a_new_line_in_a_variable_file_may_replace_the_value_of_another_file) {
   const Root root =
       Root("a")
@@ -510,7 +370,7 @@ BOOST_AUTO_TEST_CASE(a_change_of_form_or_place_is_not_reported) {
   out.write({{"c/terraform.tfvars", "n = 5"}});
   const Root other = root_with("c", "y").add(Variable("n"));
   const SaveReport report =
-      Project().add(at("b", "x.tf")).add(other).save(out.path(), {.moves = MoveHistory{}});
+      Project().add(at("b", "x.tf")).add(other).save(out.path(), tfpp_test::accepting_all());
   BOOST_TEST(report.moves.empty(), report);
 }
 
@@ -520,41 +380,6 @@ BOOST_AUTO_TEST_CASE(a_root_without_files_is_compared_like_any_other) {
   save(root_with("a", "x"), out);
   BOOST_TEST(says(save(Root("a"), out).text(), {"terraform_data.x would be destroyed"}));
   BOOST_TEST(save(Root("a"), out).moves.empty());
-}
-
-BOOST_AUTO_TEST_CASE(what_only_a_save_without_moves_wrote_is_named_once_it_is_gone) {
-  const auto with = [](const std::string& more, const char* keys) {
-    return Root("a").file(
-        "main.tf", "resource a_b c { for_each = toset(" + std::string(keys) + ") }\n" + more);
-  };
-  const Root first = with("", R"(["x"])");
-  for (const Project& between :
-       {Project().add(with("resource a_b d {}", R"(["x"])")),
-        Project().add(with("", R"(["x", "y"])")), Project().add(first, root_with("b", "x"))}) {
-    const Folder out;
-    save(first, out);
-    between.save(out.path());
-    Project().add(first).save(out.path());
-    BOOST_TEST(says(save(first, out).text(), {"outside a save with moves"}));
-    BOOST_TEST(save(first, out).moves.empty());
-  }
-  const Folder out;
-  save(first, out);
-  Project().add(with("resource a_b d {}", R"(["x"])")).save(out.path());
-  BOOST_TEST(save(with("resource a_b d {}", R"(["x"])"), out).moves.empty());
-}
-
-BOOST_AUTO_TEST_CASE(a_variable_file_that_one_checkout_lacks_is_not_forgotten) {
-  const Root root = Root("a").file(
-      "main.tf", "variable n { default = [] }\nresource a_b c { for_each = toset(var.n) }");
-  const Folder out;
-  out.write({{"a/prod.tfvars", R"(n = ["a", "b"])"}});
-  save(root, out);
-  std::filesystem::remove(out.path() / "a/prod.tfvars");
-  BOOST_TEST(says(save(root, out).text(), {"prod.tfvars, which is missing here"}));
-  BOOST_TEST(save(root, out).moves.empty());
-  out.write({{"a/prod.tfvars", R"(n = ["a"])"}});
-  BOOST_TEST(says(save(root, out).text(), {"a_b.c cannot be compared"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_renamed_root_leaves_workspaces_behind_that_this_checkout_may_lack) {
@@ -572,28 +397,11 @@ BOOST_AUTO_TEST_CASE(a_root_that_becomes_hand_written_does_not_leave_its_state) 
   const Folder out;
   Project()
       .add(root_with("a", "x"), root_with("b", "x"))
-      .save(out.path(), {.moves = MoveHistory{}});
+      .save(out.path(), tfpp_test::accepting_all());
   out.write({{"a/main.tf", "resource terraform_data y {}"}});
   const std::string text = save(root_with("b", "x"), out).text();
-  BOOST_TEST(says(text, {"root a may lose terraform_data.x"}));
+  BOOST_TEST(says(text, {"losses in a", "terraform_data.x"}));
   BOOST_TEST(text.find("left behind") == std::string::npos, text);
-}
-
-BOOST_AUTO_TEST_CASE(a_state_that_only_saves_without_moves_used_is_reported) {
-  const auto at = [](const char* root, const char* state) {
-    return root_with(root, "x").backend("local", {{"path", state}});
-  };
-  const Folder out;
-  save(at("a", "../s"), out);
-  Project().add(at("a", "../t"), at("b", "../u")).save(out.path());
-  const Project project = Project().add(at("a", "../s"), at("b", "../v"));
-  project.save(out.path());
-  BOOST_TEST(!project.is_current(out.path(), {.moves = MoveHistory{}}));
-  SaveReport report = project.save(out.path(), {.moves = MoveHistory{}});
-  for (const char* root : {"a", "b"})
-    BOOST_TEST(says(report.moves[root].text(), {"the state of", "left behind"}));
-  project.save(out.path());
-  BOOST_TEST(project.save(out.path(), {.moves = MoveHistory{}}).moves.empty());
 }
 
 BOOST_AUTO_TEST_CASE(a_module_that_reads_the_workspace_shows_that_its_root_may_have_several) {
@@ -617,28 +425,18 @@ BOOST_AUTO_TEST_CASE(a_save_says_that_errors_keep_it_from_recording_moves) {
   BOOST_TEST(save(root_with("a", "x"), out).moves["a"].unknown.empty());
   BOOST_TEST(says(save(root_with("a", "y"), out).text(), {"records no moves"}));
   std::filesystem::remove(out.path() / "a/terraform.tfvars");
-  BOOST_TEST(says(save(root_with("a", "y"), out).text(), {"terraform_data.x", "had errors"}));
+  BOOST_TEST(says(save(root_with("a", "y"), out).text(),
+                  {"terraform_data.x", "outside a save that compared it"}));
 }
 
-BOOST_AUTO_TEST_CASE(a_failed_verdict_has_the_report_and_names_what_is_not_recorded) {
+BOOST_AUTO_TEST_CASE(a_failed_verdict_has_the_report) {
   const Folder out;
   const Root root = Root("a").add(Variable("n"), Resource("a_b", "c").count(var("n")));
   const auto verdict = [&](const Root& next) {
-    return Project().add(next).is_current(out.path(), {.moves = MoveHistory{}}).message();
+    return Project().add(next).is_current(out.path(), tfpp_test::accepting_all()).message();
   };
   save(root, out);
   BOOST_TEST(says(verdict(Root("a").add(Variable("n"))), {"change a/", "losses in a:", "a_b.c"}));
-  out.write({{"a/new.tfvars", "n = 2"}});
-  BOOST_TEST(says(verdict(root), {"out of date", "a_b.c in a"}));
-}
-
-BOOST_AUTO_TEST_CASE(any_save_warns_of_the_local_state_of_a_root_that_is_gone) {
-  const Folder out;
-  Project().add(root_with("a", "x"), root_with("b", "x")).save(out.path());
-  out.write({{"a/terraform.tfstate", "{}"}});
-  const SaveReport report = Project().add(root_with("c", "x")).save(out.path());
-  BOOST_TEST(report.warnings.size() == 1U);
-  BOOST_TEST(says(report.text(), {"the root a is gone, but its local state"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_value_that_no_variable_file_has_any_more_is_reported) {
@@ -672,25 +470,6 @@ BOOST_AUTO_TEST_CASE(a_state_under_any_name_is_neither_shown_nor_removed) {
   BOOST_TEST(std::filesystem::exists(out.path() / "in/a/prod.json"));
 }
 
-BOOST_AUTO_TEST_CASE(a_variable_file_is_remembered_through_a_checkout_that_lacks_it) {
-  const auto root = [](const std::string& name) {
-    return Root("a").file(
-        "main.tf",
-        "variable n { default = 0 }\n" +
-            (name.empty() ? name : "resource terraform_data " + name + " { count = var.n }"));
-  };
-  for (const char* first : {"k", ""}) {
-    const Folder out;
-    out.write({{"a/p.tfvars", "n = 2"}});
-    save(root(first), out);
-    std::filesystem::remove(out.path() / "a/p.tfvars");
-    save(root("j"), out);
-    out.write({{"a/p.tfvars", "n = 1"}});
-    BOOST_TEST(says(save(root("j"), out).text(), {"terraform_data.j cannot be compared"}));
-    BOOST_TEST(save(root("j"), out).moves.empty());
-  }
-}
-
 BOOST_AUTO_TEST_CASE(a_json_file_that_mostly_sets_variables_is_a_variable_file) {
   const Root root = Root("a").add(Variable("n").default_(0), Resource("a_b", "c").count(var("n")));
   for (const std::string rest : {"}", R"(, "old": 1})", R"(, "a": 1, "b": 2})"}) {
@@ -699,11 +478,6 @@ BOOST_AUTO_TEST_CASE(a_json_file_that_mostly_sets_variables_is_a_variable_file) 
     save(Root(root).file("prod.json", R"({"n": 2)" + rest), generated);
     BOOST_TEST(save(Root(root).file("prod.json", R"({"n": 1)" + rest), generated).moves.empty() !=
                counts);
-    const Folder own;
-    own.write({{"a/env/prod.json", R"({"n": 2)" + rest}});
-    save(root, own);
-    own.write({{"a/env/prod.json", R"({"n": 1)" + rest}});
-    BOOST_TEST(save(root, own).moves.empty() != counts);
   }
 }
 

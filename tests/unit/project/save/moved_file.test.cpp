@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
+#include "support/answers.hpp"
 #include "support/folder_contents.hpp"
 #include "support/written.hpp"
 #include <tfpp/project.hpp>
@@ -22,7 +23,7 @@ Project with_names(const char* first, const char* second, int size = 2) {
 }
 
 ProjectOptions strict(bool overwrites = false) {
-  return {.overwrite_edits = overwrites, .moves = MoveHistory{}, .refuse_losses = true};
+  return tfpp_test::accepting_moves({.overwrite_edits = overwrites});
 }
 
 /// Our branch renames one resource. Theirs renames the other, and then changes it.

@@ -17,11 +17,8 @@ using namespace tfpp;
 using tfpp_test::says;
 using Folder = tfpp_test::ScratchDirectory;
 
-ProjectOptions strict() { return {.moves = MoveHistory{}, .refuse_losses = true}; }
-
 /// Returns why the save is refused, or nothing.
-std::string refusal(const Project& project, const Folder& out,
-                    const ProjectOptions& options = strict()) {
+std::string refusal(const Project& project, const Folder& out, const ProjectOptions& options = {}) {
   try {
     project.save(out.path(), options);
     return {};
@@ -36,9 +33,9 @@ Project with(const Blocks&... blocks) {
 }
 
 std::string advice(const Project& before, const Project& after,
-                   const ProjectOptions& options = strict()) {
+                   const ProjectOptions& options = {}) {
   const Folder out;
-  before.save(out.path(), strict());
+  before.save(out.path());
   return refusal(after, out, options);
 }
 
@@ -88,12 +85,16 @@ BOOST_AUTO_TEST_CASE(many_blocks_are_paired_in_any_order) {
   for (int i = 0; i < 80; ++i) {
     before.push_back(certificate("a" + std::to_string(i), std::to_string(i), 30).set("same", 1));
     after.push_back(
-        certificate("b" + std::to_string(i), std::to_string(79 - i), 60).set("same", 1));
+        certificate("b" + std::to_string(100 + i), std::to_string(79 - i), 60).set("same", 1));
   }
-  const std::string text = advice(with(before), with(after));
+  const Folder out;
+  with(before).save(out.path());
+  std::string text;
+  for (const std::string& line : with(after).save(out.path(), {.dry_run = true}).unaccepted)
+    text += line;
   for (int i = 0; i < 80; ++i)
     BOOST_TEST(says(text, {"Moved(\"t_a.a" + std::to_string(i) + "\", \"t_a.b" +
-                           std::to_string(79 - i) + '"'}));
+                           std::to_string(179 - i) + '"'}));
 }
 
 BOOST_AUTO_TEST_CASE(without_a_clearly_best_pair_the_candidates_are_named) {
@@ -103,30 +104,19 @@ BOOST_AUTO_TEST_CASE(without_a_clearly_best_pair_the_candidates_are_named) {
   BOOST_TEST((says(text, {"t_a.front or t_a.orders"}) && lacks(text, "Moved(")), text);
   const Project one = with(certificate("orders", "w", 30));
   BOOST_TEST(lacks(advice(before, one), "Moved("));
-  ProjectOptions without_web = strict();
-  without_web.accepted_losses = {"t_a.web"};
+  const ProjectOptions without_web{.accepted_losses = {"t_a.web"}};
   BOOST_TEST(says(advice(before, one, without_web), {R"(Moved("t_a.api", "t_a.orders"))"}));
 }
 
-BOOST_AUTO_TEST_CASE(a_loss_without_a_line_is_repeated_too) {
-  const Folder out;
-  const Project after = with(certificate("c", "v", 1), certificate("d", "w", 1));
-  with(certificate("a", "x", 1), certificate("b", "y", 1)).save(out.path(), strict());
-  after.save(out.path(), {.moves = MoveHistory{}});
-  BOOST_TEST(says(refusal(after, out), {"t_a.a: an earlier save dropped its address"}));
-}
-
 BOOST_AUTO_TEST_CASE(the_line_compiles_for_any_key) {
-  const auto keyed = [](const char* label, int size) {
-    return with(Resource("t_a", label).for_each(List{"team (eu)", "b"}).set("size", size));
-  };
-  BOOST_TEST(says(advice(keyed("a", 1), keyed("b", 2)),
-                  {R"x(Moved(R"tf1(t_a.a["team (eu)"])tf1", R"tf1(t_a.b["team (eu)"])tf1"))x"}));
+  const auto keyed = [](const char* key) { return with(Resource("t_a", "a").for_each(List{key})); };
+  BOOST_TEST(says(advice(keyed("team (eu)"), keyed("team (us)")),
+                  {R"x(Moved(R"tf1(t_a.a["team (eu)"])tf1", R"tf1(t_a.a["team (us)"])tf1"))x"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_renamed_scope_takes_one_line_for_all_roots) {
   const Folder out;
-  scoped("blue").save(out.path(), strict());
+  scoped("blue").save(out.path());
   const std::string text = refusal(scoped("green"), out);
   const std::string line = R"(project.move_scope("blue", "green"))";
   BOOST_TEST((says(text, {line}) && text.find(line) == text.rfind(line) && lacks(text, "Moved(")),
@@ -134,17 +124,17 @@ BOOST_AUTO_TEST_CASE(a_renamed_scope_takes_one_line_for_all_roots) {
   BOOST_TEST(refusal(scoped("green").move_scope("blue", "green"), out) == "");
   const Project again = scoped("red").move_scope("blue", "green").move_scope("green", "red");
   BOOST_TEST(refusal(again, out) == "");
-  BOOST_TEST(again.is_current(out.path(), strict()));
+  BOOST_TEST(again.is_current(out.path()));
   BOOST_TEST(testing::checks_clean(again));
   // A state may have skipped the second name.
   const Folder skipped;
-  scoped("blue").save(skipped.path(), strict());
+  scoped("blue").save(skipped.path());
   BOOST_TEST(refusal(again, skipped) == "");
 }
 
-BOOST_AUTO_TEST_CASE(the_line_for_a_scope_is_not_advised_if_its_blocks_have_swapped_names) {
+BOOST_AUTO_TEST_CASE(the_blocks_of_a_renamed_scope_that_have_swapped_names_are_said_to_change) {
   const std::string text = advice(scoped("blue"), scoped("green", "b", "a"));
-  BOOST_TEST(says(text, {R"(Moved("t_subnet.blue_a", "t_subnet.green_b"))"}));
+  BOOST_TEST(says(text, {"name, zone also change"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_moved_scope_gives_only_moves_that_terraform_accepts) {
@@ -158,7 +148,7 @@ BOOST_AUTO_TEST_CASE(a_moved_scope_gives_only_moves_that_terraform_accepts) {
   BOOST_TEST(tfpp_test::rejects([&] { project.move_scope("a b", "c"); }, {"two different names"}));
 }
 
-BOOST_AUTO_TEST_CASE(a_move_is_advised_for_the_module_if_its_scope_moves_end_at_that_block) {
+BOOST_AUTO_TEST_CASE(a_move_may_lead_to_the_start_of_the_moves_of_a_scope) {
   const auto version = [](const Resource& block, const std::vector<Moved>& moves = {}) {
     const auto inner = LocalModule("modules/inner").add(block, moves);
     LocalModule outer("modules/outer");
@@ -169,12 +159,10 @@ BOOST_AUTO_TEST_CASE(a_move_is_advised_for_the_module_if_its_scope_moves_end_at_
   };
   const Project before = version(certificate("green_old", "web", 1));
   const Resource renamed = certificate("green_new", "web", 2);
-  const char* const line = R"(add Moved("t_a.green_old", "t_a.green_new") to modules/inner)";
+  const char* const line = "in.t_a.green_old -> module.out[0].module.in.t_a.blue_new";
   const Folder out;
-  before.save(out.path(), strict());
+  before.save(out.path());
   BOOST_TEST(says(refusal(version(renamed), out), {line}));
-  version(renamed).save(out.path(), {.moves = MoveHistory{}});
-  BOOST_TEST(says(refusal(version(renamed), out), {"an earlier save dropped its address", line}));
 
   // In the root, this move would conflict with those of the scope.
   const Project advised = version(renamed, {Moved("t_a.green_old", "t_a.green_new")});
@@ -202,22 +190,23 @@ BOOST_AUTO_TEST_CASE(other_moves_are_advised_for_the_root_because_callers_may_ne
   const Project advised = version(merged, merged,
                                   {Moved("module.x.t_a.small", "module.x.t_a.one"),
                                    Moved("module.y.t_a.big", "module.y.t_a.one")});
-  BOOST_TEST(advice(before, advised) == "");
+  BOOST_TEST(advice(before, advised, {.accepted_losses = {"a", "b"}}) == "");
   BOOST_TEST(testing::checks_clean(advised));
 }
 
-BOOST_AUTO_TEST_CASE(vendoring_or_publishing_a_module_is_no_loss) {
+BOOST_AUTO_TEST_CASE(vendoring_or_publishing_a_module_is_a_doubt_but_no_certain_loss) {
   const auto copy = LocalModule("modules/net").add(Resource("t_vpc", "v"));
   Root root("r");
   const Project vendored = Project().add(root.add(root.call("net", copy)), copy);
   const Project remote = with(Module("net").source("acme/net/aws").version("1.0.0"));
   const Folder out;
-  remote.save(out.path(), strict());
+  remote.save(out.path());
   for (const Project* next : {&vendored, &remote}) {
-    const std::string report = next->save(out.path(), strict()).text();
+    const std::string report =
+        next->save(out.path(), {.accepted_losses = {"module.net", "modules/net"}}).text();
     BOOST_TEST((says(report, {"cannot be compared"}) && lacks(report, "no longer declared")),
                report);
-    BOOST_TEST(next->is_current(out.path(), strict()));
+    BOOST_TEST(next->is_current(out.path()));
   }
   BOOST_TEST(says(advice(vendored, with(Module("net").source("./missing"))), {"would destroy"}));
   BOOST_TEST(says(advice(remote, with(Module("other").source("acme/dns/aws"))), {"would destroy"}));

@@ -16,6 +16,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -25,27 +26,41 @@
 
 namespace tfpp::detail {
 
-/// Calls `visit` with each innermost value of a description, after the keys that lead to it.
-inline void for_each_leaf(std::string_view description,
-                          FunctionRef<void(const std::string&)> visit) {
-  std::vector<std::string> paths(1);
+/// Calls `visit` with each innermost value of a description, after the keys that lead to it. The
+/// key of an element is empty.
+inline void for_each_leaf(
+    std::string_view description,
+    FunctionRef<void(const std::vector<std::string_view>&, std::string_view)> visit) {
+  std::vector<std::string_view> keys;
   bool follows_key = false;
   for (std::size_t end = 0; (end = description.find_first_of("\x03\x04")) != std::string::npos;) {
     const bool is_key = description[end] == '\x03';
     // The first key of an object follows its brace.
     const std::size_t start = is_key && (description[0] == '{' || description[0] == '[') ? 1 : 0;
-    const std::string text = joined({paths.back(), "\x03", description.substr(start, end - start)});
-    if (is_key) paths.push_back(text);
-    if (!is_key && paths.size() > 1) paths.pop_back();
-    if (!is_key && follows_key) visit(text);
+    const std::string_view text = description.substr(start, end - start);
+    if (is_key) keys.push_back(text);
+    if (!is_key && follows_key) visit(keys, text);
+    if (!is_key && !keys.empty()) keys.pop_back();
     follows_key = is_key;
     description.remove_prefix(end + 1);
   }
 }
 
+/// A root module and those that it calls.
+struct VersionFolders {
+  explicit VersionFolders(const RootVersion& version)
+      : root_module(version.module ? version.module
+                                   : std::make_shared<const CheckedModule>(
+                                         checked_module(*version.directory, version.target))),
+        root_folders(*root_module, {}) {}
+
+  std::shared_ptr<const CheckedModule> root_module;
+  ModuleFolders root_folders;
+};
+
 /// Describes blocks independently of how they are written: variables, local values, module outputs
 /// and `each` are replaced with their values, and everything else with a `ValueSymbol`.
-class BlockContents : private RootFolders, protected InstanceTree {
+class BlockContents : private VersionFolders, protected InstanceTree {
  protected:
   /// Fetches the files that an expression reads.
   class Scope final : public InstanceScope {
@@ -80,8 +95,8 @@ class BlockContents : private RootFolders, protected InstanceTree {
   };
 
   explicit BlockContents(const RootVersion& root_version)
-      : RootFolders(*root_version.directory, root_version.target),
-        InstanceTree(root_module, root_folders, root_module.folder()),
+      : VersionFolders(root_version),
+        InstanceTree(*root_module, root_folders, root_module->folder()),
         version_(root_version) {}
 
   [[nodiscard]] const RootVersion& version() const noexcept { return version_; }
@@ -156,6 +171,7 @@ class BlockContents : private RootFolders, protected InstanceTree {
       return all.is_known() ? all : ValueSymbol::described(fingerprint(value.json()));
     }
     SymbolScope symbols(scope, cache_);
+    symbols.apply_splats();
     EvaluatedArgument result = evaluate_value(value, symbols);
     if (!result.ok() && symbols.has_met_symbols()) {
       // A loop variable that is a symbol has no attributes, but the keys may still be known.
@@ -195,9 +211,15 @@ class BlockContents : private RootFolders, protected InstanceTree {
                                block.row().content == grammar::Content::provider_schema &&
                                find_built_in_resource(block.row(), block.label(0)) == nullptr;
     const EvaluatedValue body = body_value(block, scope);
-    const bool may_generate_once =
-        may_be_blocks && node_of(block) && node_of(block).may_hold_text("once");
-    return text_of_value(may_generate_once ? with_plain_blocks(body) : body, may_be_blocks);
+    return text_of_value(may_be_blocks && may_generate_once(block) ? with_plain_blocks(body) : body,
+                         may_be_blocks);
+  }
+
+  /// The search covers a whole `for_each`, so it must not run for each instance.
+  bool may_generate_once(const BlockView& block) {
+    const auto [known, is_new] = may_generate_once_.try_emplace(node_of(block));
+    if (is_new) known->second = node_of(block) && node_of(block).may_hold_text("once");
+    return known->second;
   }
 
   /// Leaves out the meta-arguments, which do not describe the object.
@@ -455,6 +477,7 @@ class BlockContents : private RootFolders, protected InstanceTree {
   RootVersion version_;
   bool reads_workspace_ = false;
   SymbolScope::Cache cache_{};
+  std::map<NodeRef, bool> may_generate_once_{};
   std::map<const CheckedModule*, ModuleProviders> providers_{};
 };
 

@@ -41,6 +41,9 @@ struct InventoryItem {
   bool is_pinned = false;
 
   [[nodiscard]] bool is_object() const { return has_state && !has_key(place, absent_key); }
+  [[nodiscard]] bool is_replaced_by(const InventoryItem& next) const {
+    return trigger && next.trigger && trigger != next.trigger;
+  }
   /// Returns the source of a module call.
   [[nodiscard]] std::string_view source() const {
     return std::string_view(kind).substr(kind.find(' ') + 1);
@@ -100,6 +103,7 @@ class Inventory final : private SymbolicContents {
     known.emplace();
     std::set<std::string> paths;
     RootVersion watched = version();
+    watched.left_out = nullptr;
     watched.fetch = [&](std::string_view path) {
       paths.emplace(path);
       if (version().fetch) version().fetch(path);
@@ -118,7 +122,10 @@ class Inventory final : private SymbolicContents {
     const InstanceAddress pattern = with_any_keys(place);
     const bool is_first = seen_.insert(pattern).second;
     if (is_first) note_skipped_files(module, place);
-    for (const BlockView& block : module.facts.blocks) {
+    const std::vector<bool>* const left_out = module.call == nullptr ? version().left_out : nullptr;
+    for (std::size_t i = 0; i < module.facts.blocks.size(); ++i) {
+      if (left_out != nullptr && (*left_out)[i]) continue;
+      const BlockView& block = module.facts.blocks[i];
       const grammar::BlockType* row = &block.row();
       if (row == grammar::module_block || row == grammar::resource_block ||
           row == grammar::data_block) {

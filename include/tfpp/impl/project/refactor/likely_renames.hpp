@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/function_ref.hpp>
-#include <tfpp/impl/project/refactor/best_pairs.hpp>
+#include <tfpp/impl/meaning/compare/report/rename_guesser.hpp>
 #include <tfpp/impl/project/refactor/outcome.hpp>
 
 #include <cstddef>
@@ -21,6 +21,21 @@ inline std::string movable_address(const InventoryItem& item) {
                                                                : item.place.without_keys().text();
 }
 
+/// Returns the index of each new candidate by that of its old one, unless another fits as well.
+inline std::map<std::size_t, std::size_t> clear_renames(std::vector<RenameCandidate> all,
+                                                        RenameGuesser::AddWords add_words) {
+  std::vector<RenameCandidate*> candidates;
+  candidates.reserve(all.size());
+  for (RenameCandidate& one : all) candidates.push_back(&one);
+  RenameGuesser::pair(std::move(candidates), add_words,
+                      [](std::size_t a, std::size_t b) { return a < b; });
+  std::map<std::size_t, std::size_t> out;
+  for (std::size_t i = 0; i < all.size(); ++i)
+    if (all[i].is_added && all[i].evidence != RenameCandidate::Evidence::guess)
+      out.emplace(all[i].partner, i);
+  return out;
+}
+
 /// What may have become of an object whose address is gone.
 struct LikelyRename {
   std::string from{};
@@ -30,121 +45,148 @@ struct LikelyRename {
   std::vector<std::string> candidates{};
 };
 
-/// Pairs each object whose address is gone with the new one of its type that shares the most
-/// arguments. The two differ in content, so only the user can say whether they are one.
+/// Pairs each object whose address is gone with the new one of its type that is most like it. The
+/// two differ in content, so only the user can say whether they are one.
 class LikelyRenames {
  public:
-  /// @param is_deleted Says which addresses the user has given up.
-  /// @return The renames, by the address of the old item.
-  static std::map<std::string, LikelyRename> of(const MoveOutcome& outcome,
-                                                FunctionRef<bool(const std::string&)> is_deleted) {
-    const Side& before = outcome.matching().before();
-    const Side& after = outcome.matching().after();
-    std::map<std::pair<std::string_view, bool>, std::pair<Objects, Objects>> kinds;
-    for (std::size_t i = 0; i < after.items.size(); ++i) {
-      const InventoryItem& item = after.items[i];
-      if (item.has_state && after.partners[i] == ObjectMatching::none)
-        kinds[{item.kind, item.is_object()}].second.add(item, traits_of(after, item, false));
-    }
+  /// @param outcome Must outlive this object.
+  /// @param is_given_up Says which old items the user wants destroyed.
+  LikelyRenames(const MoveOutcome& outcome, FunctionRef<bool(const InventoryItem&)> is_given_up)
+      : matching_(outcome.matching()) {
+    const ObjectMatching::Side& before = matching_.before();
+    const ObjectMatching::Side& after = matching_.after();
     for (std::size_t i = 0; i < before.items.size(); ++i) {
-      const InventoryItem& item = before.items[i];
-      const auto kind = kinds.find({item.kind, item.is_object()});
-      if (kind != kinds.end() && before.partners[i] == ObjectMatching::none &&
-          outcome.fate_of(i).kind == MoveOutcome::Kind::gone && !is_deleted(item.address))
-        kind->second.first.add(item, traits_of(before, item, true));
+      if (before.items[i].has_state && before.partners[i] == ObjectMatching::none &&
+          outcome.fate_of(i).kind == MoveOutcome::Kind::gone && !is_given_up(before.items[i]))
+        gone_.insert(i);
     }
+    for (std::size_t i = 0; i < after.items.size() && !gone_.empty(); ++i)
+      if (after.items[i].has_state && after.is_open(i)) added_.insert(i);
+    // The instances of a renamed block keep their keys, whatever their arguments are.
+    pair_up(/*by_block=*/true);
+    pair_up(/*by_block=*/false);
+  }
+
+  /// Returns the index of each new item by that of its old one.
+  [[nodiscard]] const std::map<std::size_t, std::size_t>& pairs() const noexcept { return pairs_; }
+
+  /// Returns the renames by the address of the old item, with those that have only candidates.
+  [[nodiscard]] std::map<std::string, LikelyRename> by_address() const {
+    constexpr std::size_t most_candidates = 5;
+    const std::vector<InventoryItem>& olds = matching_.before().items;
+    const std::vector<InventoryItem>& news = matching_.after().items;
     std::map<std::string, LikelyRename> out;
-    for (const auto& kind : kinds) pair_up(kind.second.first, kind.second.second, out);
+    for (const auto& [from, to] : pairs_)
+      out[olds[from].address] = {movable_address(olds[from]), movable_address(news[to])};
+    std::map<std::string, std::vector<std::string>> by_type;
+    for (const std::size_t i : added_) {
+      std::vector<std::string>& others = by_type[type_of(news[i])];
+      if (others.size() <= most_candidates)
+        others.push_back(others.size() == most_candidates ? "another one"
+                                                          : movable_address(news[i]));
+    }
+    for (const std::size_t i : gone_)
+      if (const auto others = by_type.find(type_of(olds[i])); others != by_type.end())
+        out[olds[i].address] = {movable_address(olds[i]), {}, others->second};
+    return out;
+  }
+
+  /// Returns the names of the arguments in which an old item differs from its partner.
+  static std::vector<std::string> changed_arguments(const ObjectMatching& matching,
+                                                    std::size_t item) {
+    std::map<std::string, std::pair<std::string, std::string>> arguments;
+    const auto add = [&](bool is_added, std::size_t index) {
+      for_each_leaf(content_of(matching, is_added, index),
+                    [&](const std::vector<std::string_view>& keys, std::string_view value) {
+                      auto& both = arguments[std::string(keys.front())];
+                      std::string& text = is_added ? both.second : both.first;
+                      for (const std::string_view key : keys) (text += key) += '.';
+                      (text += value) += '\n';
+                    });
+    };
+    add(/*is_added=*/false, item);
+    add(/*is_added=*/true, matching.before().partners[item]);
+    std::vector<std::string> out;
+    for (const auto& [name, both] : arguments)
+      if (both.first != both.second && !name.empty()) out.push_back(name);
     return out;
   }
 
  private:
-  using Side = ObjectMatching::Side;
+  /// The indexes of some items, by their last keys.
+  using Instances = std::map<std::string_view, std::size_t>;
 
-  /// Names and keys only decide between objects that share as many arguments.
-  static constexpr std::size_t argument_weight = 1000;
-  static constexpr std::size_t most_candidates = 5;
+  static std::string type_of(const InventoryItem& item) {
+    return item.is_object() ? item.kind : item.kind + " without instances";
+  }
 
-  struct Objects {
-    std::vector<const InventoryItem*> items{};
-    std::vector<Traits> traits{};
-
-    void add(const InventoryItem& item, Traits own) {
-      items.push_back(&item);
-      traits.push_back(std::move(own));
-    }
-  };
-
-  /// The blocks that have several of some objects.
-  struct Blocks {
-    explicit Blocks(const Objects& objects) {
-      std::map<InstanceAddress, std::map<std::string_view, std::size_t>> all;
-      for (std::size_t i = 0; i < objects.items.size(); ++i) {
-        const InstanceAddress& place = objects.items[i]->place;
-        all[with_last_key(place, "")].emplace(place.steps.back().key, i);
-      }
-      for (auto& [block, by_key] : all) {
-        if (by_key.size() == 1) continue;
-        Traits& own = traits.emplace_back();
-        for (const auto& [key, i] : by_key) own.merge(Traits(objects.traits[i]));
-        instances.push_back(std::move(by_key));
-      }
-    }
-
-    std::vector<std::map<std::string_view, std::size_t>> instances{};
-    std::vector<Traits> traits{};
-  };
-
-  /// Returns each value in the arguments with its path, and the parts of the address.
-  static Traits traits_of(const Side& side, const InventoryItem& item, bool is_old) {
-    std::string content;
-    side.for_each_part(
-        item.content, [&](std::string_view plain) { content += plain; },
-        [&](std::size_t used) {
-          const std::size_t partner = side.partners[used];
-          content += partner == ObjectMatching::none ? side.items[used].kind
-                                                     : std::to_string(is_old ? partner : used);
-        });
-    Traits out;
-    for_each_leaf(content, [&](const std::string& leaf) { out.emplace(leaf, argument_weight); });
-    for (const InstanceAddress::Step& step : item.place.steps) {
-      out.emplace(step.key, 1);
-      // A block keeps the end of its name if its scope is renamed.
-      for (std::size_t at = 0; (at = step.name.find_first_of("._", at + 1)) != std::string::npos;)
-        out.emplace('_' + step.name.substr(at + 1), 1);
-    }
+  /// Returns the names and keys in an address.
+  static std::string name_of(const InstanceAddress& address) {
+    std::string out;
+    for (const InstanceAddress::Step& step : address.steps)
+      out += joined({out.empty() ? "" : ".", step.name.substr(step.name.rfind('.') + 1), step.key});
     return out;
   }
 
-  static void pair_up(const Objects& before, const Objects& after,
-                      std::map<std::string, LikelyRename>& out) {
-    BestPairs objects(before.traits, after.traits);
-    // The instances of a renamed block keep their keys, whatever their arguments are.
-    const Blocks old_blocks(before);
-    const Blocks new_blocks(after);
-    for (const auto& [from, to] : BestPairs(old_blocks.traits, new_blocks.traits).run()) {
-      for (const auto& [key, i] : old_blocks.instances[from])
-        if (new_blocks.instances[to].contains(key))
-          objects.add(i, new_blocks.instances[to].at(key));
+  /// Returns the content of an item, with references that are equal in both versions.
+  static std::string content_of(const ObjectMatching& matching, bool is_added, std::size_t index) {
+    const ObjectMatching::Side& side = is_added ? matching.after() : matching.before();
+    std::string out;
+    side.for_each_part(
+        side.items[index].content, [&](std::string_view plain) { out += plain; },
+        [&](std::size_t used) {
+          const std::size_t partner = side.partners[used];
+          out += partner == ObjectMatching::none
+                     ? side.items[used].kind
+                     : matching.after().items[is_added ? used : partner].address;
+        });
+    return out;
+  }
+
+  /// Pairs the blocks that have several of the items, or else single items.
+  void pair_up(bool by_block) {
+    std::vector<RenameCandidate> candidates;
+    std::vector<Instances> instances;
+    for (const bool is_added : {false, true}) {
+      const auto& items = (is_added ? matching_.after() : matching_.before()).items;
+      std::map<InstanceAddress, Instances> all;
+      for (const std::size_t i : is_added ? added_ : gone_) {
+        const InstanceAddress& place = items[i].place;
+        all[by_block ? with_last_key(place, "") : place].emplace(
+            by_block ? std::string_view(place.steps.back().key) : "", i);
+      }
+      for (auto& [address, own] : all) {
+        if (by_block && own.size() == 1) continue;
+        candidates.push_back({is_added, type_of(items[own.begin()->second]), name_of(address)});
+        instances.push_back(std::move(own));
+      }
     }
-    const std::map<std::size_t, std::size_t> pairs = std::move(objects).run();
-    std::set<std::size_t> taken;
-    for (const auto& pair : pairs) taken.insert(pair.second);
-    std::vector<std::string> others;
-    for (std::size_t i = 0; i < after.items.size() && others.size() <= most_candidates; ++i) {
-      if (!taken.contains(i))
-        others.push_back(others.size() == most_candidates ? "another one"
-                                                          : movable_address(*after.items[i]));
-    }
-    for (std::size_t i = 0; i < before.items.size(); ++i) {
-      const InventoryItem& item = *before.items[i];
-      if (const auto pair = pairs.find(i); pair != pairs.end()) {
-        out[item.address] = {movable_address(item), movable_address(*after.items[pair->second])};
-      } else if (!others.empty()) {
-        out[item.address] = {movable_address(item), {}, others};
+    const auto add_words = [&](std::size_t index, WordHashes& words) {
+      for (const auto& [key, item] : instances[index]) {
+        for_each_leaf(content_of(matching_, candidates[index].is_added, item),
+                      [&](const std::vector<std::string_view>& keys, std::string_view value) {
+                        std::string_view name;
+                        for (const std::string_view one : keys) name = one.empty() ? name : one;
+                        words.add(name, value);
+                      });
+      }
+    };
+    for (const auto& [from, to] : clear_renames(candidates, add_words)) {
+      for (const auto& [key, item] : instances[from]) {
+        const auto same = instances[to].find(key);
+        if (same == instances[to].end()) continue;
+        pairs_.emplace(item, same->second);
+        gone_.erase(item);
+        added_.erase(same->second);
       }
     }
   }
+
+  const ObjectMatching& matching_;
+  /// The items of each version that have no partner.
+  std::set<std::size_t> gone_{};
+  std::set<std::size_t> added_{};
+  std::map<std::size_t, std::size_t> pairs_{};
 };
 
 }  // namespace tfpp::detail

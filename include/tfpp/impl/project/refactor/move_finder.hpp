@@ -2,12 +2,14 @@
 #pragma once
 
 #include <tfpp/api/refactor/suggestions.hpp>
+#include <tfpp/impl/project/refactor/likely_renames.hpp>
 #include <tfpp/impl/project/refactor/move_router.hpp>
 #include <tfpp/impl/project/refactor/outcome.hpp>
 
 #include <algorithm>
 #include <cstddef>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -23,23 +25,25 @@ class MoveFinder {
     bool by_content = true;
     /// With `ignored`, the moves that Terraform implies are written out too.
     MoveGraph::Implied implied = MoveGraph::Implied::applied;
+    /// Whether `LikelyRenames` get moves too.
+    bool by_likeness = false;
+    /// The `movable_address` of each old object that must get no move.
+    std::set<std::string> given_up{};
   };
 
   /// `before` and `after` must outlive this object.
-  MoveFinder(const Inventory& before, const Inventory& after, const Options& options)
-      : before_(before), after_(after), written_(after.declarations(), after.declarations().moves) {
+  MoveFinder(const Inventory& before, const Inventory& after, Options options)
+      : before_(before),
+        after_(after),
+        options_(std::move(options)),
+        written_(after.declarations(), after.declarations().moves) {
     task_.state = before.state();
     task_.targets.resize(task_.state.size());
-    task_.implied = options.implied;
-    evidence_.resize(task_.state.size());
-    outcome_.emplace(before, after, written_);
-    // A wide move takes changed objects along, which can reveal the partners of their users.
-    constexpr int most_rounds = 4;
-    for (int round = 0; round < most_rounds && add_targets(options.by_content); ++round) {
-      added_ = MoveRouter(after.declarations(), written_, task_).run().added;
-      if (added_.empty()) break;
-      outcome_.emplace(before, after, MoveGraph(after.declarations(), statements()));
-    }
+    task_.implied = options_.implied;
+    reasons_.resize(task_.state.size());
+    unaided_ = outcome_.emplace(before, after, written_).destinations();
+    route(add_targets());
+    if (options_.by_likeness) route(add_likely_targets());
   }
 
   /// Returns the existing statements of the new version, followed by the new ones.
@@ -54,15 +58,35 @@ class MoveFinder {
   }
   [[nodiscard]] const MoveOutcome& outcome() const { return outcome_.value(); }
 
+  [[nodiscard]] LikelyRenames likely_renames() const {
+    return {outcome(), [this](const InventoryItem& item) { return is_given_up(item); }};
+  }
+
+  /// Returns for each of `moves` the old items that it takes where Terraform would not.
+  [[nodiscard]] std::vector<std::vector<std::size_t>> moved_items() const {
+    std::vector<std::vector<std::size_t>> out(added_.size());
+    if (added_.empty()) return out;
+    const std::size_t first = written_.statements().size();
+    const auto note = [&](std::size_t item, std::size_t statement, const InstanceAddress&) {
+      if (statement >= first && before_.items()[item].has_state &&
+          outcome().destinations()[item] != unaided_[item])
+        out[statement - first].push_back(item);
+    };
+    static_cast<void>(
+        MoveGraph(after_.declarations(), statements()).apply(task_.state, task_.implied, note));
+    return out;
+  }
+
   [[nodiscard]] std::vector<SuggestedMove> moves() const {
-    constexpr std::string_view reasons[] = {
-        "same object", "same content", "same content, and used in the same places",
-        "same content and instance key", "same content and name"};
+    const std::vector<std::vector<std::size_t>> items = moved_items();
     std::vector<SuggestedMove> out;
     out.reserve(added_.size());
-    for (const auto& [move, item] : added_) {
+    for (const auto& [move, first] : added_) {
+      std::string_view reason = reasons_[first];
+      for (const std::size_t item : items[out.size()])
+        if (reason.empty()) reason = reasons_[item];
       out.push_back({MoveStatement::text_of_end(move.from), MoveStatement::text_of_end(move.to),
-                     std::string(reasons[static_cast<std::size_t>(evidence_[item])])});
+                     std::string(reason.empty() ? "same object" : reason)});
     }
     return out;
   }
@@ -80,22 +104,59 @@ class MoveFinder {
   }
 
  private:
+  [[nodiscard]] bool is_given_up(const InventoryItem& item) const {
+    return !options_.given_up.empty() && options_.given_up.contains(movable_address(item));
+  }
+
+  /// A wide move takes changed objects along, which can reveal the partners of their users.
+  void route(bool needs_moves) {
+    constexpr int most_rounds = 4;
+    for (int round = 1; needs_moves; ++round) {
+      const bool had_moves = !added_.empty();
+      added_ = MoveRouter(after_.declarations(), written_, task_).run().added;
+      if (added_.empty() && !had_moves) return;
+      outcome_.emplace(before_, after_, MoveGraph(after_.declarations(), statements()));
+      needs_moves = round < most_rounds && add_targets();
+    }
+  }
+
   /// Notes where the objects belong. Returns whether any that is noted now may need a move.
-  bool add_targets(bool by_content) {
+  bool add_targets() {
+    constexpr std::string_view reasons[] = {
+        "", "same content", "same content, and used in the same places",
+        "same content and instance key", "same content and name"};
     const ObjectMatching::Side& side = outcome().matching().before();
     bool needs_moves = false;
     for (std::size_t item = 0; item < side.items.size(); ++item) {
       if (task_.targets[item] || !side.items[item].has_state || side.is_open(item)) continue;
       const InstanceAddress& destination = outcome().destinations()[item];
-      if (!outcome().needs_move(item)) {
+      const bool moves = outcome().needs_move(item) || destination != unaided_[item];
+      if (moves && is_given_up(side.items[item])) {
+        task_.targets[item] = unaided_[item];
+        needs_moves |= destination != unaided_[item];
+      } else if (!outcome().needs_move(item)) {
         task_.targets[item] = destination;
         needs_moves |= task_.implied == MoveGraph::Implied::ignored && added_.empty() &&
                        destination != side.items[item].place;
-      } else if (by_content) {
+      } else if (options_.by_content) {
         task_.targets[item] = after_.items()[side.partners[item]].place;
-        evidence_[item] = outcome().matching().evidence(item);
+        reasons_[item] = reasons[static_cast<std::size_t>(outcome().matching().evidence(item))];
         needs_moves = true;
       }
+    }
+    return needs_moves;
+  }
+
+  bool add_likely_targets() {
+    const LikelyRenames renames = likely_renames();
+    bool needs_moves = false;
+    for (const auto& [item, heir] : renames.pairs()) {
+      // No move would keep an object whose trigger changes.
+      if (task_.targets[item] || before_.items()[item].is_replaced_by(after_.items()[heir]))
+        continue;
+      task_.targets[item] = after_.items()[heir].place;
+      reasons_[item] = "similar content";
+      needs_moves = true;
     }
     return needs_moves;
   }
@@ -109,7 +170,7 @@ class MoveFinder {
       return;
     }
     out.lost.push_back({old_item.address, fate.reason});
-    if (fate.heir == ObjectMatching::none) return;
+    if (fate.heir == ObjectMatching::none || is_given_up(old_item)) return;
     const InventoryItem& heir = after_.items()[fate.heir];
     RefusedMove& move = out.refused.emplace_back(RefusedMove{old_item.address, {heir.address}});
     if (fate.kind == MoveOutcome::Kind::replaced) {
@@ -129,7 +190,7 @@ class MoveFinder {
     for (std::size_t i = 0; i < tie.after.size() && i < most_candidates; ++i)
       candidates.push_back(after_.items()[tie.after[i]].address);
     for (const std::size_t item : tie.before) {
-      if (!before_.items()[item].is_object()) continue;
+      if (!before_.items()[item].is_object() || is_given_up(before_.items()[item])) continue;
       out.push_back({before_.items()[item].address, candidates,
                      tie.after.size() > 1 ? "several new objects have its content"
                                           : "several old objects have that content"});
@@ -138,9 +199,13 @@ class MoveFinder {
 
   const Inventory& before_;
   const Inventory& after_;
+  Options options_;
   MoveGraph written_;
+  /// Where the old items go without new statements.
+  std::vector<InstanceAddress> unaided_{};
   MoveTask task_{};
-  std::vector<ObjectMatching::Evidence> evidence_{};
+  /// Why each old item has its target, if that is not the address that it gets anyway.
+  std::vector<std::string_view> reasons_{};
   std::vector<std::pair<MoveStatement, std::size_t>> added_{};
   std::optional<MoveOutcome> outcome_{};
 };

@@ -6,6 +6,7 @@
 #include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/project/refactor/object_matching.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -86,6 +87,18 @@ class MoveOutcome {
             partner};
   }
 
+  /// Returns whether an object counts as `replaced` only because another has its old arguments, or
+  /// had its new ones. Unless a list has shifted, Terraform sees that as a change of arguments.
+  [[nodiscard]] bool only_swaps_arguments(std::size_t item) const {
+    const InventoryItem& own = before_.items()[item];
+    const auto is_counted = [](const InstanceAddress::Step& step) {
+      return !step.key.empty() && !step.key.starts_with("[\"");
+    };
+    return fate_of(item).kind == Kind::replaced &&
+           std::ranges::none_of(own.place.steps, is_counted) &&
+           !own.is_replaced_by(after_.items()[matching_.before().partners[item]]);
+  }
+
   /// Returns whether nothing has changed that decides the unknown objects behind an item.
   [[nodiscard]] bool is_untouched(std::size_t item) const {
     const std::size_t partner = matching_.before().partners[item];
@@ -151,7 +164,7 @@ class MoveOutcome {
                                         before_.items()[intruder].address})};
       }
     }
-    if (old_item.trigger && new_item.trigger && old_item.trigger != new_item.trigger)
+    if (old_item.is_replaced_by(new_item))
       return {Kind::replaced, "its triggers_replace has changed"};
     if (old_item.place.is_module()) {
       constexpr std::string_view changed =

@@ -46,12 +46,16 @@ class PossibleLosses {
     none,
     unseen,     ///< Nothing visible has changed, but it depends on something that is not.
     forgotten,  ///< A `removed` block takes it out of the state.
+    arguments,  ///< Only its arguments have changed, or the version of a remote module.
     changed,
     gone,
   };
   struct Entry {
     InventoryItem item{};
     Risk risk = Risk::none;
+
+    /// Returns whether a save asks before it takes this risk.
+    [[nodiscard]] bool may_be_lost() const noexcept { return risk >= Risk::changed; }
 
     [[nodiscard]] std::string reason() const {
       if (risk == Risk::forgotten) return "it may exist, and a removed block names it";
@@ -60,7 +64,7 @@ class PossibleLosses {
                "declared; add a moved block if it has moved";
       if (risk == Risk::unseen)
         return "its instances depend on a file or another root that is not part of the comparison; "
-               "saving a project with ProjectOptions::moves compares those too";
+               "the save of a project compares those too";
       return "what decides its instances has changed, and depends on values that only a deployment "
              "has; read the plan of each";
     }
@@ -114,7 +118,8 @@ class PossibleLosses {
     for (const auto& [address, entry] : entries_) {
       const std::string block = entry.item.place.without_keys().text();
       if (entry.risk != Risk::none && !said.contains(block) &&
-          !lost.contains(entry.risk == Risk::changed ? address : block))
+          !lost.contains(entry.risk == Risk::changed || entry.risk == Risk::arguments ? address
+                                                                                      : block))
         out.push_back(&entry);
     }
     return out;
@@ -300,7 +305,7 @@ class PossibleLosses {
     for (std::size_t i = 0; i < before.items().size(); ++i) {
       const InventoryItem& item = before.items()[i];
       if (item.is_object() && outcome.fate_of(i).kind == MoveOutcome::Kind::replaced)
-        note(item, Risk::changed);
+        note(item, outcome.only_swaps_arguments(i) ? Risk::arguments : Risk::changed);
     }
   }
 
@@ -315,12 +320,25 @@ class PossibleLosses {
     entry.risk = (std::max)(entry.risk, risk);
   }
 
+  /// Returns whether two items call one remote module, in any versions.
+  static bool calls_same_module(const InventoryItem& a, const InventoryItem& b) {
+    const auto without_version = [](const InventoryItem& call) {
+      std::string source(call.source().substr(0, call.source().find('?')));
+      std::erase_if(source, [](char c) { return c == '.' || (c >= '0' && c <= '9'); });
+      return source;
+    };
+    return b.place.is_module() && !is_local_source(b.source()) &&
+           without_version(a) == without_version(b);
+  }
+
   [[nodiscard]] Risk risk_between(const InventoryItem& item, const InventoryItem& heir) const {
     std::set<std::string> known;
     for (const std::string& text : item.unknowns) known.insert(with_new_addresses(text));
     Risk risk = Risk::none;
     for (const std::string& text : heir.unknowns) {
-      if (!known.contains(text)) return Risk::changed;
+      if (!known.contains(text))
+        return &text == &heir.unknowns.back() && calls_same_module(item, heir) ? Risk::arguments
+                                                                               : Risk::changed;
       if (text.find(ValueSymbol::unseen) != std::string::npos && !item.place.is_module())
         risk = Risk::unseen;
     }

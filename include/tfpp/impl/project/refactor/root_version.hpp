@@ -8,6 +8,7 @@
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/check/module/binding.hpp>
+#include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/project/refactor/file_index.hpp>
 #include <tfpp/impl/project/refactor/folder_entries.hpp>
 #include <tfpp/source_map.hpp>
@@ -67,6 +68,10 @@ struct RootVersion {
   /// demand, and the copies of this object share them.
   std::shared_ptr<std::optional<std::set<std::string>>> offered_paths =
       std::make_shared<std::optional<std::set<std::string>>>();
+  /// If set, it says for each block of the root whether inventories leave it out.
+  const std::vector<bool>* left_out = nullptr;
+  /// If set, it is the index of `directory` for `target`, which inventories then share.
+  std::shared_ptr<const CheckedModule> module{};
   /// Versions that read the same directories may share it.
   std::shared_ptr<FileIndex> index = std::make_shared<FileIndex>();
 

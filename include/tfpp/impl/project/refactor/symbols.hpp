@@ -84,6 +84,10 @@ class SymbolScope final : public ForwardingScope {
 
   [[nodiscard]] bool has_met_symbols() const noexcept { return has_met_symbols_; }
 
+  /// Makes references such as `a.b[*].id` yield the result of the splat, which is remembered.
+  /// Manifests record descriptions that were made without this.
+  void apply_splats() noexcept { applies_splats_ = true; }
+
   ReferencedValue value_of(const SyntaxNode& reference) override {
     ReferencedValue found = scope_.value_of(reference);
     std::vector<SyntaxNode> steps;
@@ -101,6 +105,8 @@ class SymbolScope final : public ForwardingScope {
     std::string path;
     for (std::size_t i = found.steps; i < steps.size() && !hides_symbols_; ++i)
       path += steps[i].kind() == SyntaxKind::attribute ? joined({".", steps[i].text()}) : "[]";
+    if (const std::optional<EvaluatedValue> all = splat(found, steps, path))
+      return {*all, steps.size()};
     // The entry keeps the collection alive, so that its address stays unique.
     const auto [entry, is_new] = cache_.try_emplace({&found.value.elements(), std::move(path)});
     if (is_new) {
@@ -151,6 +157,30 @@ class SymbolScope final : public ForwardingScope {
     return with_marks(value.elements()[index], marks_of(value));
   }
 
+  /// Returns nothing unless the remaining steps are a splat and attributes that each element has.
+  std::optional<EvaluatedValue> splat(const ReferencedValue& found,
+                                      const std::vector<SyntaxNode>& steps,
+                                      const std::string& path) {
+    if (!applies_splats_ || path.rfind("[]") != 0 || found.value.kind() != EvaluatedKind::tuple ||
+        steps[found.steps].kind() != SyntaxKind::splat)
+      return std::nullopt;
+    const auto [entry, is_new] = cache_.try_emplace({&found.value.elements(), '*' + path});
+    if (is_new) {
+      bool fits = true;
+      const EvaluatedValue all = unmarked(found.value);
+      const EvaluatedValue result = with_elements(all, [&](std::size_t i) {
+        std::optional<EvaluatedValue> part = all.elements()[i];
+        for (std::size_t at = found.steps + 1; part && at < steps.size(); ++at)
+          part = after_step(*part, steps[at]);
+        fits = fits && part;
+        return part.value_or(EvaluatedValue());
+      });
+      entry->second = {all, fits ? result : EvaluatedValue()};
+    }
+    if (!entry->second.second.is_known()) return std::nullopt;
+    return with_marks(entry->second.second, marks_of(found.value));
+  }
+
   /// Returns `value` with objects in place of the symbols whose attributes the steps read.
   EvaluatedValue readable(const EvaluatedValue& value, const std::vector<SyntaxNode>& steps,
                           std::size_t at) {
@@ -168,6 +198,7 @@ class SymbolScope final : public ForwardingScope {
   EvaluationHooks& scope_;
   Cache& cache_;
   bool hides_symbols_;
+  bool applies_splats_ = false;
   bool has_met_symbols_ = false;
 };
 

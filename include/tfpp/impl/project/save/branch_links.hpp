@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/project/save/missing_moves.hpp>
+#include <tfpp/impl/project/save/address_fates.hpp>
+#include <tfpp/impl/project/save/proposed_moves.hpp>
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -24,12 +26,18 @@ namespace tfpp::detail {
 class BranchLinks {
  public:
   /// @param after The merged version, which must outlive this object.
-  explicit BranchLinks(const Inventory& after) : after_(after) {}
+  /// @param given_up See `MoveFinder::Options`.
+  BranchLinks(const Inventory& after, std::set<std::string> given_up)
+      : after_(after), given_up_(std::move(given_up)) {}
 
   /// Adds the moves of a branch, and those that its contents suggest.
   /// @param expired The moves that the program has dropped on purpose.
   void add(const Inventory& branch, const std::set<MoveStatement>& expired) {
-    const MoveFinder finder(branch, after_, {.implied = MoveGraph::Implied::ignored});
+    const MoveFinder finder(branch, after_,
+                            {.implied = MoveGraph::Implied::ignored, .given_up = given_up_});
+    for (const ProposedMove& move : proposals_of(finder))
+      guesses_.emplace(statements_of({RecordedMove{move}}).front(), move);
+    stated_.insert(branch.declarations().moves.begin(), branch.declarations().moves.end());
     for (const MoveStatement& move : finder.added_after(branch.declarations().moves)) {
       if (expired.contains(move)) continue;
       if (move.depth == 0) pairs_.insert(move);
@@ -49,9 +57,10 @@ class BranchLinks {
   }
 
   /// Adds the missing links to the recorded `moves` of a root, and to the report.
+  /// Those that only the contents suggest are added to `proposals` too.
   /// @param blank Has the root and the version for a new move.
-  void connect(std::vector<RecordedMove>& moves, const RecordedMove& blank,
-               MoveSuggestions& news) const {
+  void connect(std::vector<RecordedMove>& moves, const RecordedMove& blank, MoveSuggestions& news,
+               std::vector<ProposedMove>& proposals) const {
     std::set<std::string> linked;
     // Each round adds one link to a chain.
     while (true) {
@@ -84,6 +93,12 @@ class BranchLinks {
         blocks.insert({from + kind, to + kind});
         for (const InstanceAddress& origin : graph.origins_of(link->from))
           on_the_way.insert(MoveStatement::text_of_end(origin));
+        if (const auto guess = guesses_.find(pair);
+            guess != guesses_.end() && !stated_.contains(pair))
+          proposals.push_back(
+              {{record.from, record.to, guess->second.reason + " on a merged branch"},
+               guess->second.objects,
+               guess->second.changes});
         news.moves.push_back(links.emplace_back(std::move(record)));
       }
       if (links.empty()) return;
@@ -122,7 +137,11 @@ class BranchLinks {
   }
 
   const Inventory& after_;
+  std::set<std::string> given_up_;
   std::set<MoveStatement> pairs_{};
+  /// The pairs that a branch has written, and those that its contents suggest.
+  std::set<MoveStatement> stated_{};
+  std::map<MoveStatement, ProposedMove> guesses_{};
 };
 
 }  // namespace tfpp::detail

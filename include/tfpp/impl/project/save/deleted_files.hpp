@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/project/save/accepted_losses.hpp>
+#include <tfpp/impl/project/save/answers.hpp>
 #include <tfpp/impl/project/save/saved_folder.hpp>
 
 #include <algorithm>
@@ -13,22 +13,34 @@
 
 namespace tfpp::detail {
 
-/// The configuration files and variable files that a save would delete; see
-/// `ProjectOptions::refuse_deletions`.
+/// The configuration files and variable files that a save would delete.
 class DeletedFiles {
  public:
+  static constexpr std::string_view causes =
+      "If the program is out of date, build it again. If another program generates them, join the "
+      "two, because a directory has only one project.\n";
+
   /// @param next All that the save writes, with the moves.
+  /// @param successors See `NextVersion`.
   DeletedFiles(const std::vector<std::string>& removed, const FileContents& next,
-               const SavedFolder& saved, const ProjectOptions& options) {
+               const ByRoot<std::string>& successors, const SavedFolder& saved,
+               AcceptedList& accepted) {
     std::map<std::string, Names> kept;
+    const std::set<std::string> renamed = renamed_folders(removed, next, saved);
     for (const std::string& path : removed) {
       if (!is_protected(path) || is_derived(path)) continue;
       if (first_.empty()) first_ = path;
-      if (!options.refuse_deletions) break;
       const std::string folder = folder_of(path);
-      if (!kept.contains(folder)) kept[folder] = names_after(folder, next, saved);
+      const auto other = next.lower_bound(folder + '/');
+      const bool is_emptied =
+          folder != "." && (other == next.end() || !other->first.starts_with(folder + '/'));
+      if (is_emptied) emptied_.insert(folder);
+      if (accepted.covers_file(path) || (is_emptied && renamed.contains(folder))) continue;
+      const std::string heir =
+          is_emptied && successors.contains(folder) ? successors.at(folder) : folder;
+      if (!kept.contains(folder)) kept[folder] = names_after(heir, next, saved);
       const auto vanishes = [&](const std::string& name) {
-        return !kept[folder].contains(name) && !accepts_loss(options, folder, name);
+        return !kept[folder].contains(name) && !accepted.covers(folder, name);
       };
       if (std::ranges::any_of(names_in(path, saved.text(path).value_or(FileText())), vanishes))
         refused_.push_back(path);
@@ -53,34 +65,49 @@ class DeletedFiles {
     }
   }
 
-  /// Returns the files whose contents would vanish, if the options forbid that.
+  /// Returns the files whose contents would vanish, unless that is accepted.
   [[nodiscard]] const std::vector<std::string>& refused() const noexcept { return refused_; }
 
-  /// Returns the part of a message that lists them.
-  /// @param remedy How to save without this refusal.
-  [[nodiscard]] std::string text(std::string_view remedy) const {
-    std::string out =
-        "The save would delete these files, whose contents are not in this program:\n";
-    for (const std::string& path : refused_) append_lines(out, path + '\n');
-    return joined(
-        {out,
-         "If the program is out of date, build it again. If another program generates "
-         "them, join the two, because a directory has only one project.\nTo delete them, ",
-         remedy});
+  /// Returns the folder that the save empties, if `entry` names its state or one of its files.
+  /// Otherwise returns `entry`.
+  [[nodiscard]] std::string widened(const std::string& entry) const {
+    const std::string state = joined({":", state_address});
+    const std::string folder =
+        entry.ends_with(state) ? entry.substr(0, entry.size() - state.size()) : folder_of(entry);
+    return emptied_.contains(folder) ? folder : entry;
   }
 
-  /// Returns the line that ends any refusal of a save that deletes a file, or nothing.
+  /// Returns a line about keeping a file that the save deletes, or nothing.
   [[nodiscard]] std::string advice() const {
     if (first_.empty()) return {};
     return joined(
-        {"\nTo keep a file that has left the program, and maintain it by hand, add "
+        {"To keep a file that has left the program, and maintain it by hand, add "
          "project.hand_back(\"",
          text::printable(refused_.empty() ? first_ : refused_.front()),
-         "\"). The call also takes the directory of a root or module."});
+         "\"). The call also takes the directory of a root or module.\n"});
   }
 
  private:
   using Names = std::set<std::string>;
+
+  /// Returns the folders whose `removed` files are all created elsewhere, with the same contents.
+  static std::set<std::string> renamed_folders(const std::vector<std::string>& removed,
+                                               const FileContents& next, const SavedFolder& saved) {
+    const auto key_of = [](const std::string& path, const FileText& text) {
+      return path.substr(path.rfind('/') + 1) + text.digest();
+    };
+    std::set<std::string> created;
+    for (const auto& [path, content] : next)
+      if (!saved.manifest().files.contains(path)) created.insert(key_of(path, content.text));
+    std::set<std::string> out;
+    for (const std::string& path : removed) out.insert(folder_of(path));
+    for (const std::string& path : removed) {
+      if (is_protected(path) && !is_derived(path) &&
+          !created.contains(key_of(path, saved.text(path).value_or(FileText()))))
+        out.erase(folder_of(path));
+    }
+    return out;
+  }
 
   /// Without a variable file, Terraform silently plans the defaults.
   static bool is_protected(std::string_view path) {
@@ -152,6 +179,7 @@ class DeletedFiles {
   }
 
   std::string first_{};
+  std::set<std::string> emptied_{};
   std::vector<std::string> refused_{};
 };
 

@@ -59,11 +59,11 @@ inline std::optional<Project> with_departed_folders(const Project& project,
   const auto add = [&](const auto& folder) { (out ? *out : out.emplace(project)).add(folder); };
   for (const std::string& path : departed) {
     const FolderContent rest = saved.with_own_files({path});
-    const bool was_root = saved.history().states.contains(path) ||
-                          (saved.is_laid_over() && saved.history().hand_written.contains(path));
+    const bool was_root =
+        saved.history().states.contains(path) || saved.history().hand_written.contains(path);
     if (was_root && !rest.files.empty()) {
       if (!has_successor(rest, assembly, saved)) add(Root(path));
-    } else if (saved.is_laid_over() && (!rest.files.empty() || called.contains(path))) {
+    } else if (!rest.files.empty() || called.contains(path)) {
       add(LocalModule(path));
     }
   }

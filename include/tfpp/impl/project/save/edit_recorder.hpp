@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/project/save/address_fates.hpp>
 #include <tfpp/impl/project/save/project_change.hpp>
 #include <tfpp/impl/project/save/rename_advice.hpp>
 #include <tfpp/impl/project/save/state_succession.hpp>
 
 #include <algorithm>
+#include <cstddef>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -18,59 +21,116 @@ namespace tfpp::detail {
 /// Records a digest of each block, and reports the blocks that have changed between two saves.
 ///
 /// A save compares its version with what the folder holds today. Only the recorded digests can show
-/// that someone has edited, added or deleted a file since the last save.
+/// that a merge or an edit has changed a generated file since the last save.
 class EditRecorder {
  public:
   /// The arguments must outlive this object.
   /// @param moves The recorded moves after this save.
   EditRecorder(ProjectChange& change, const SavedFolder& saved,
-               const std::vector<RecordedMove>& moves, bool has_moves)
-      : change_(change), saved_(saved), history_(saved.history()), has_moves_(has_moves) {
+               const std::vector<RecordedMove>& moves)
+      : change_(change), saved_(saved), history_(saved.history()) {
     for (const RecordedMove& move : moves) moved_[move.root].insert(block_address_of(move.from));
   }
 
   /// Returns the next `History::blocks`.
-  Recorded<ByRoot<BlockDigests>> run(const StateSuccession& succession) && {
-    ByRoot<BlockDigests> unclaimed = history_.blocks;
-    for (const std::string& root : change_.after().hand_written())
-      if (!saved_.is_laid_over()) follow(root, root);
+  Recorded<RecordedBlocks> run(const StateSuccession& succession) && {
+    if (keeps_digests()) return {history_.blocks};
+    ByRoot<SharedDigests> unclaimed = history_.blocks.all();
     for (const auto& [root, state] : change_.after().roots()) {
-      const std::string& former = has_moves_ ? succession.former_path_of(root) : root;
+      const std::string& former = succession.former_path_of(root);
       follow(root, former);
       unclaimed.erase(former);
     }
     for (const auto& [root, blocks] : unclaimed)
-      if (!blocks.empty() && !out_.record.contains(root)) follow_missing_root(root, blocks);
-    return std::move(out_);
+      if (!blocks->empty() && !out_.record.contains(root)) follow_missing_root(root);
+    return {RecordedBlocks(std::move(out_.record)), std::move(out_.findings)};
   }
 
  private:
-  [[nodiscard]] bool is_generated(const std::string& root) const {
-    return change_.after().roots().contains(root);
+  /// Returns whether the same roots have the same digests for all blocks that are compared.
+  bool keeps_digests() {
+    const auto keeps = [&](const auto& entry) {
+      const std::string& root = entry.first;
+      const std::set<std::string>* const compared = change_.compared_in(root);
+      return compared != nullptr &&
+             (compared->empty() ||
+              recordable(change_.before(), root, change_.before().digests_of(root)) ==
+                  recordable(change_.after(), root, change_.after().digests_of(root)));
+    };
+    return history_.states.size() == change_.after().roots().size() &&
+           std::ranges::all_of(change_.after().roots(), keeps);
+  }
+
+  /// A project answers only for the objects that it generates.
+  static BlockDigests recordable(ProjectVersion& version, const std::string& root,
+                                 const RootDigests& all) {
+    BlockDigests out;
+    for (const auto& [block, parts] : all.blocks) {
+      const std::optional<InstanceAddress> address = InstanceAddress::parse(block);
+      if (address && !is_statement(block) &&
+          version.generated_steps(root, *address) == address->steps.size())
+        out.emplace_hint(out.end(), block, parts.combined());
+    }
+    return out;
   }
 
   /// @param former The path of `root` before this save.
   void follow(const std::string& root, const std::string& former) {
-    const BlockDigests recorded = entry_of(history_.blocks, former);
-    BlockDigests& next = out_.record[root] = recorded;
-    if (!change_.after().files().load(root)) return;
+    SharedDigests recorded = entry_of(history_.blocks.all(), former);
+    if (recorded == nullptr) recorded = std::make_shared<BlockDigests>();
+    out_.record[root] = recorded;
+    if (const LoadedDirectory& module = change_.after().files().load(root); !module) {
+      if (change_.rewrites_configuration())
+        out_.record[root] = with_doubts(*recorded, module.partial());
+      return;
+    }
     const RootDigests now = change_.after().digests_of(root);
-    if (!saved_.is_laid_over()) warn_of_secrets(root, now);
-    if (is_generated(root) && !has_moves_) return record_save_without_moves(root, now, next);
-    next.clear();
+    BlockDigests next = recordable(change_.after(), root, now);
     for (const auto& [block, parts] : now.blocks) {
       if (is_statement(block))
         moved_[root].insert(block_address_of(block.substr(block.find('.') + 1)));
-      if (is_recorded(root, block)) next[block] = parts.combined();
-      if (history_.follows_edits && !saved_.is_laid_over() && !recorded.contains(block))
-        require_save(root, block);
     }
+    if (const std::set<std::string>* const compared = change_.compared_in(root)) {
+      out_.record[root] = updated(recorded, *compared, std::move(next));
+      return;
+    }
+    report_edits(root, former, *recorded, now, next);
+    out_.record[root] = std::make_shared<BlockDigests>(std::move(next));
+  }
+
+  /// Marks the blocks that a version with errors lacks, so that the next save looks for them.
+  static SharedDigests with_doubts(BlockDigests blocks, const Document& module) {
+    for (auto& [block, own] : blocks) {
+      const std::optional<InstanceAddress> address = InstanceAddress::parse(block);
+      if (address && !module.find(address->steps.front().name)) own.digest.clear();
+    }
+    return std::make_shared<BlockDigests>(std::move(blocks));
+  }
+
+  /// Returns `recorded` with `fresh` in place of the digests of the `compared` blocks.
+  static SharedDigests updated(const SharedDigests& recorded, const std::set<std::string>& compared,
+                               BlockDigests fresh) {
+    BlockDigests stale;
+    for (const std::string& block : compared) {
+      if (const auto own = recorded->find(block); own != recorded->end()) stale.insert(*own);
+      stale.insert(recorded->lower_bound(block + '.'), recorded->lower_bound(block + '/'));
+    }
+    if (stale == fresh) return recorded;
+    BlockDigests all = *recorded;
+    for (const auto& [block, digest] : stale) all.erase(block);
+    all.merge(fresh);
+    return std::make_shared<BlockDigests>(std::move(all));
+  }
+
+  void report_edits(const std::string& root, const std::string& former,
+                    const BlockDigests& recorded, const RootDigests& now,
+                    const BlockDigests& next) {
     // A change that this save makes is reported by comparing its versions.
     std::vector<RootDigests> compared;
     std::vector<MoveWarning> gone;
     for (const auto& [block, digest] : recorded) {
       // Whoever edits a hand-written file sees the effect in their own plan.
-      if (saved_.is_laid_over() && !digest.digest.empty() && !saved_.has_foreign_files()) continue;
+      if (!digest.digest.empty() && !saved_.has_foreign_files()) continue;
       if (now.has(block, digest) || is_accounted_for(root, block, now)) continue;
       if (compared.empty()) compared = earlier_digests(former);
       const auto has_it = [&, &name = block, &own = digest](const RootDigests& one) {
@@ -90,14 +150,6 @@ class EditRecorder {
     return out;
   }
 
-  /// A project that is laid over its folder answers only for the objects that it generates.
-  bool is_recorded(const std::string& root, const std::string& block) {
-    if (!saved_.is_laid_over()) return true;
-    const std::optional<InstanceAddress> address = InstanceAddress::parse(block);
-    return address && !is_statement(block) &&
-           change_.after().generated_steps(root, *address) == address->steps.size();
-  }
-
   static bool is_statement(const std::string& block) {
     return block.starts_with("moved.") || block.starts_with("removed.");
   }
@@ -106,44 +158,20 @@ class EditRecorder {
   static std::map<std::string, LikelyRename> renames_by_name(const std::vector<MoveWarning>& gone,
                                                              const BlockDigests& recorded,
                                                              const BlockDigests& now) {
-    const auto traits_of = [](const std::string& block) {
-      const std::string start = block.substr(0, block.rfind('.') + 1);
-      Traits out{{start, 1}};
-      for (std::size_t at = start.size(); (at = block.find('_', at + 1)) != std::string::npos;)
-        out.emplace(start + block.substr(at), 1);
-      return out;
+    std::vector<std::string> blocks;
+    std::vector<RenameCandidate> all;
+    const auto add = [&](const std::string& block, bool is_added) {
+      const std::size_t name = block.rfind('.') + 1;
+      blocks.push_back(block);
+      all.push_back({is_added, block.substr(0, name), block.substr(name)});
     };
-    std::vector<Traits> before;
-    std::vector<Traits> after;
-    std::vector<std::string> added;
-    before.reserve(gone.size());
-    for (const MoveWarning& object : gone) before.push_back(traits_of(object.address));
+    for (const MoveWarning& object : gone) add(object.address, /*is_added=*/false);
     for (const auto& [block, digest] : now)
-      if (!recorded.contains(block)) after.push_back(traits_of(added.emplace_back(block)));
+      if (!recorded.contains(block)) add(block, /*is_added=*/true);
     std::map<std::string, LikelyRename> out;
-    for (const auto& [from, to] : BestPairs(before, after).run())
-      out[gone[from].address] = {gone[from].address, added[to]};
+    for (const auto& [from, to] : clear_renames(std::move(all), [](std::size_t, WordHashes&) {}))
+      out[blocks[from]] = {blocks[from], blocks[to]};
     return out;
-  }
-
-  /// Adds the new blocks, and marks the changed ones for the next save with moves to report. A
-  /// state may keep this version even if a later save undoes it.
-  void record_save_without_moves(const std::string& root, const RootDigests& now,
-                                 BlockDigests& blocks) {
-    if (saved_.is_laid_over() && !change_.changes_files()) return;
-    for (const auto& [block, parts] : now.blocks)
-      if (is_recorded(root, block)) blocks.try_emplace(block, parts.combined());
-    for (auto& [block, entry] : blocks) {
-      const bool is_followed = now.blocks.contains(block) || saved_.is_laid_over();
-      if (is_followed && !now.has(block, entry) && missing_file(root, entry).empty())
-        entry.digest.clear();
-    }
-  }
-
-  /// Returns `module.db` for `module.db.aws_db_instance.main`, and nothing for a `moved` block.
-  static std::string outermost(const std::string& block) {
-    const std::optional<InstanceAddress> address = InstanceAddress::parse(block);
-    return address ? address->steps.front().name : std::string();
   }
 
   /// Returns whether a block is gone, and a `moved` or `removed` block says what becomes of it.
@@ -156,18 +184,6 @@ class EditRecorder {
     for (std::size_t end = 0; (end = block.find('.', end + 1)) != std::string::npos;)
       if (modules.contains(block.substr(0, end))) return true;
     return false;
-  }
-
-  /// Makes `is_current` fail. Whoever works in a hand-written root need not save after deleting a
-  /// block, or after adding one whose instances nothing else can change.
-  void require_save(const std::string& root, const std::string& block) {
-    const std::string name = outermost(block);
-    const BlockView own =
-        name.empty() ? BlockView() : change_.after().files().load(root).partial().find(name);
-    if (is_generated(root) || (own && own.row() == grammar::module_block) ||
-        own.get("count").exists() || own.get("for_each").exists() ||
-        own.get(replacement_trigger).exists())
-      out_.findings.unrecorded.insert(joined({block, " in ", root}));
   }
 
   /// Returns a variable file of a digest that this checkout lacks, or nothing.
@@ -186,7 +202,7 @@ class EditRecorder {
              ? "any input of a remote module may decide its instances, and the call, or a value "
                "that it passes,"
              : "the block, or a file or another root's output that it depends on,",
-         " was added, changed or deleted outside a save with moves or while the root had errors; "
+         " was added, changed or deleted outside a save that compared it; "
          "read the plan, and add a moved block only if it has moved"});
     if (const std::string file = missing_file(root, recorded); !file.empty()) {
       reason = joined(
@@ -197,56 +213,33 @@ class EditRecorder {
           "it was edited by hand, or release 0.4 only recorded it in another way; read the plan "
           "once";
     } else {
-      require_save(root, block);
+      out_.findings.unrecorded.insert(joined({block, " in ", root}));
     }
-    if (is_generated(root) && !is_statement(block) && !now.blocks.contains(block))
+    if (!is_statement(block) && !now.blocks.contains(block))
       gone.push_back({block, saved_.has_foreign_files()
                                  ? joined({"another branch has deleted it or renamed it, or "
                                            "someone has edited the generated files",
                                            accept_again})
-                                 : "it was deleted outside a save with moves"});
-    if (is_generated(root)) return out_.findings.moves[root].unknown.push_back({block, reason});
-    out_.findings.warnings.push_back(
-        joined({"the hand-written root ", root, " may lose ", block, ": ", reason}));
+                                 : "it was deleted outside a save that compared it"});
+    out_.findings.moves[root].unknown.push_back({block, reason});
   }
 
-  void warn_of_secrets(const std::string& root, const RootDigests& now) {
-    if (now.unrecordable.empty()) return;
-    out_.findings.warnings.push_back(
-        joined({"no save can tell what an edit by hand does to ",
-                listed(std::vector(now.unrecordable.begin(), now.unrecordable.end())),
-                " in the root ", root,
-                ", because sensitive values are not recorded; read the plan after such an edit, "
-                "or let values that are not sensitive decide the instances"}));
-  }
-
-  /// Reports a recorded root that is gone without this save's doing, or keeps its record for later.
-  void follow_missing_root(const std::string& root, const BlockDigests& blocks) {
-    const bool was_hand_written = history_.hand_written.contains(root);
-    if (was_hand_written && saved_.is_laid_over()) return;
-    if (was_hand_written ? change_.damaged().contains(root) : !has_moves_) {
-      out_.record[root] = blocks;
-    } else if (was_hand_written && !saved_.has_generated_in(root)) {
-      out_.findings.warnings.push_back(
-          joined({"the hand-written root ", root,
-                  " is gone, so its state may be left behind; destroy its objects with the "
-                  "previous version, or move them"}));
-    } else if (!was_hand_written && !change_.before().roots().contains(root)) {
-      out_.findings.unrecorded.insert("the end of the root " + root);
-      out_.findings.moves[root].unknown.push_back(
-          {"the root " + root,
-           "it was renamed or removed outside a save with moves; read the plan of its state"});
-    }
+  /// Reports a recorded root that is gone without this save's doing.
+  void follow_missing_root(const std::string& root) {
+    if (history_.hand_written.contains(root) || change_.before().roots().contains(root)) return;
+    out_.findings.unrecorded.insert("the end of the root " + root);
+    out_.findings.moves[root].unknown.push_back(
+        {"the root " + root,
+         "it was renamed or removed outside a save that compared it; read the plan of its state"});
   }
 
   ProjectChange& change_;
   const SavedFolder& saved_;
   const History& history_;
-  bool has_moves_;
   /// The blocks at which a `moved` or `removed` block starts. A merge brings those of another
   /// branch.
   ByRoot<std::set<std::string>> moved_{};
-  Recorded<ByRoot<BlockDigests>> out_{};
+  Recorded<ByRoot<SharedDigests>> out_{};
 };
 
 }  // namespace tfpp::detail

@@ -4,7 +4,7 @@
 #include <tfpp/edit.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
-#include <tfpp/impl/project/save/saved_folder.hpp>
+#include <tfpp/impl/project/save/folder_preview.hpp>
 
 #include <algorithm>
 #include <map>
@@ -26,9 +26,15 @@ namespace tfpp::detail {
 ///     main.tf.json   was: local.b    is: local.a     and gets another file with local.a
 class ExchangedBlocks {
  public:
+  /// The generated files of a version, and its copy of the folder.
+  struct Version {
+    const FileContents& generated;
+    FolderPreview& files;
+  };
+
   /// Returns the files to lay over `earlier`, the generated files before a save of `next`.
   /// @param modules The paths of the project's local modules.
-  static FileContents amendments(const FileContents& earlier, const FileContents& next,
+  static FileContents amendments(const Version& earlier, const Version& next,
                                  const SavedFolder& saved, const std::set<std::string>& modules) {
     std::map<std::string, ExchangedBlocks> folders;
     const auto note_changes = [&](const FileContents& own, const FileContents& other) {
@@ -39,24 +45,24 @@ class ExchangedBlocks {
           folders.try_emplace(folder_of(path));
       }
     };
-    note_changes(earlier, next);
-    note_changes(next, earlier);
-    for (const auto& [files, version] : {std::pair(&earlier, &ExchangedBlocks::earlier_),
-                                         std::pair(&next, &ExchangedBlocks::next_)}) {
-      for (const auto& [path, content] : *files)
-        if (const auto folder = folders.find(folder_of(path)); folder != folders.end())
-          add_file(folder->second.*version, path, content.text);
-    }
+    note_changes(earlier.generated, next.generated);
+    note_changes(next.generated, earlier.generated);
     FileContents out;
     for (auto& [path, folder] : folders) {
-      for (const auto& [name, content] : saved.with_own_files({path}).files)
-        add_file(folder.hand_written_, path_in(path, name), content.text);
+      for_each_file(earlier, path,
+                    [&, &own = folder](const std::string& name, const Document& file) {
+                      (earlier.generated.contains(name) ? own.earlier_ : own.hand_written_)
+                          .emplace(name, file);
+                    });
+      for_each_file(next, path, [&, &own = folder](const std::string& name, const Document& file) {
+        if (next.generated.contains(name)) own.next_.emplace(name, file);
+      });
       if (!folder.earlier_.empty() || !folder.hand_written_.empty()) {
-        folder.lend_new_blocks(out);
-        folder.drop_second_declarations(out);
+        if (!folder.has_same_names()) folder.lend_new_blocks(out);
+        if (!folder.hand_written_.empty()) folder.drop_second_declarations(out);
       } else if (modules.contains(path) && !saved.has_generated_in(path)) {
         // A hand-written root may already call a module that is new.
-        for (const auto& file : folder.next_) out.insert(*next.find(file.first));
+        for (const auto& file : folder.next_) out.insert(*next.generated.find(file.first));
       }
     }
     return out;
@@ -66,9 +72,14 @@ class ExchangedBlocks {
   using Files = std::map<std::string, Document>;
   using Names = std::set<std::string>;
 
-  static void add_file(Files& files, const std::string& path, const FileText& text) {
-    if (!FileName(path).is_configuration()) return;
-    if (const Loaded file = load(text.str(), {.name = path})) files.emplace(path, file.partial());
+  /// Visits the configuration files of a folder that load without errors.
+  static void for_each_file(const Version& version, const std::string& folder,
+                            FunctionRef<void(const std::string&, const Document&)> visit) {
+    for (const LoadedFile& file : version.files.load(folder).files()) {
+      if (FileName(file.path).is_configuration() &&
+          !DocumentAccess::source(file.document).has_errors)
+        visit(path_in(folder, file.path.substr(file.path.rfind('/') + 1)), file.document);
+    }
   }
 
   /// Returns what a block declares, and another block of its module may not.
@@ -103,7 +114,12 @@ class ExchangedBlocks {
       for (const BlockView& block :
            is_override_name(path) ? file.blocks() : std::vector<BlockView>())
         out.insert(block.address());
-      visit_values(file, [&](const ValuePosition& position) {
+      // The address in a `moved` or `removed` block need not be declared.
+      Document users = file;
+      erase_where(users, [](const BlockView& block) {
+        return block.row() == grammar::moved_block || block.row() == grammar::removed_block;
+      });
+      visit_values(users, [&](const ValuePosition& position) {
         with_syntax_of(position.value, position.is_key, [&](const SyntaxTree& tree) {
           for_each_reference(tree, {},
                              [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
@@ -131,6 +147,18 @@ class ExchangedBlocks {
     const FileName name(path);
     out[joined({name.stem, suffix, std::string_view(path).substr(name.stem.size())})].text =
         FileText(text_in_syntax(file, {.override_file = true}, name.syntax));
+  }
+
+  /// Returns true if the program declares what it did, in the same order.
+  [[nodiscard]] bool has_same_names() const {
+    const auto is_same = [](const BlockView& a, const BlockView& b) {
+      return a.row() == b.row() && a.label(0) == b.label(0) && a.label(1) == b.label(1) &&
+             (a.label_count() != 0 || names_of(a) == names_of(b));
+    };
+    return std::ranges::equal(earlier_, next_, [&](const auto& a, const auto& b) {
+      return a.first == b.first &&
+             std::ranges::equal(a.second.blocks(), b.second.blocks(), is_same);
+    });
   }
 
   /// A new object is lent only if the earlier version is invalid without it, and if it cannot be

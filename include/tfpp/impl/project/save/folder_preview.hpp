@@ -65,8 +65,24 @@ class FolderPreview {
   [[nodiscard]] const std::set<std::string>& folders() const noexcept { return folders_; }
 
   const LoadedDirectory& load(const std::string& folder) {
-    return load_real(below(folder_, folder));
+    const LoadedDirectory*& known = by_name_[folder];
+    if (known == nullptr) known = &load_real(below(folder_, folder));
+    return *known;
   }
+  /// Adds files, or replaces hand-written ones. All that was loaded is invalid afterwards.
+  void amend(const FileContents& amendments) {
+    for (const auto& [path, content] : amendments) {
+      // The copy may be a link that another version shares.
+      std::error_code error;
+      std::filesystem::remove(copy_of(folder_ / filesystem_path(path)), error);
+      write(folder_ / filesystem_path(path), content.text.str());
+    }
+    if (amendments.empty()) return;
+    loaded_.clear();
+    by_name_.clear();
+    called_.clear();
+  }
+
   /// Makes a folder exist, even if it has no files.
   void create(const std::string& folder) const {
     make_parent_directories(PathText(copy_of(below(folder_, folder)) / "."));
@@ -75,9 +91,6 @@ class FolderPreview {
   [[nodiscard]] bool is_called(const std::string& folder) const {
     return called_.contains(below(folder_, folder));
   }
-
-  /// Returns whether any root has read a file that no save writes.
-  [[nodiscard]] bool has_own_files() const noexcept { return has_own_files_; }
 
   /// Copies a file that `root` reads, or the entries of a directory that it lists.
   void fetch(const std::string& root, std::string_view path) {
@@ -174,6 +187,10 @@ class FolderPreview {
     if (saved_.manifest().files.contains(PathText(target))) {
       if (!std::filesystem::exists(copy_of(folder_ / target), error)) return;
       share(copy_of(folder_ / target), real);
+    } else if (FileName(PathText(real.filename())).is_configuration()) {
+      // Another version may have amended its copy.
+      write(real,
+            saved_.text(PathText(real.lexically_relative(folder_))).value_or(FileText()).str());
     } else if (const auto [first, is_new] = context_.copies.try_emplace(real); is_new) {
       if (!copy_original(real)) return;
       first->second = copy_of(real);
@@ -182,17 +199,12 @@ class FolderPreview {
       share(first->second, real);
     }
     note_if_shared(PathText(real.lexically_relative(folder_)));
-    has_own_files_ = has_own_files_ || !is_outside_digests(PathText(real.filename()));
   }
 
   /// Returns false for a file that no configuration reads.
   bool copy_original(const std::filesystem::path& real) {
     constexpr std::uintmax_t largest_copy = 1U << 20U;
     const std::string path = PathText(real.lexically_relative(folder_));
-    if (FileName(path).is_configuration()) {
-      write(real, saved_.text(path).value_or(FileText()).str());
-      return true;
-    }
     std::error_code error;
     const bool is_large = std::filesystem::file_size(real, error) > largest_copy;
     int failure = 0;
@@ -240,11 +252,11 @@ class FolderPreview {
   TemporaryDirectory directory_{};
   std::set<std::string> folders_{};
   std::map<std::filesystem::path, LoadedDirectory> loaded_{};
+  std::map<std::string, const LoadedDirectory*> by_name_{};
   std::set<std::filesystem::path> called_{};
   std::set<std::filesystem::path> fetched_{};
   std::set<std::pair<std::filesystem::path, std::string>> searched_{};
   std::set<std::string> shared_{};
-  bool has_own_files_ = false;
 };
 
 }  // namespace tfpp::detail

@@ -78,7 +78,8 @@ class FolderUpdate {
 
   /// Writes the files, and a manifest with `history`.
   /// @param report That of the whole save, for the message if its last step fails.
-  void commit(const History& history, const SaveReport& report) const {
+  /// @param keeps_history Whether the manifest may stay as it is if no file changes.
+  void commit(const History& history, bool keeps_history, const SaveReport& report) const {
     for (const std::string& path : report_.written) {
       const std::string file = prefix_ + path;
       if (system::type_of(file) == system::FileType::regular && !system::is_writable(file))
@@ -102,7 +103,7 @@ class FolderUpdate {
       save(pending);
     }
     try {
-      change_files(finished);
+      change_files(finished, keeps_history);
     } catch (const Error& error) {
       fail(
           {error.what(),
@@ -116,7 +117,7 @@ class FolderUpdate {
   }
 
  private:
-  void change_files(const Manifest& finished) const {
+  void change_files(const Manifest& finished, bool keeps_history) const {
     // Removal comes first, because a new file may need the name of an old directory, or the
     // reverse.
     for (const std::string& path : report_.removed)
@@ -129,10 +130,10 @@ class FolderUpdate {
           system::type_of(prefix_ + path) == system::FileType::missing)
         write_project_file(prefix_ + path, content);
     }
-    // A manifest of version 1 stays until there is something new to record.
-    if (!finished.history.is_migrated || manifest_.is_pending || report_.has_changes() ||
-        finished.files != manifest_.files)
-      save(finished);
+    if (!keeps_history || manifest_.is_pending || report_.has_changes() ||
+        finished.files != manifest_.files || !saved_.has_manifest())
+      return save(finished);
+    remove_leftovers_of(prefix_, manifest_file);
   }
 
   /// @param version Says where the text was `found`.
@@ -230,8 +231,7 @@ class FolderUpdate {
   /// overwriting it loses only a layout.
   [[nodiscard]] bool is_followed(const std::string& path, const FileText& edited,
                                  const FileContent* content) const {
-    if (!saved_.is_laid_over() || content == nullptr || !content->is_rendered ||
-        !manifest_.files.contains(path))
+    if (content == nullptr || !content->is_rendered || !manifest_.files.contains(path))
       return false;
     if (marks_.contains(path)) {
       const std::string digest = content_digest(path, edited);

@@ -3,10 +3,13 @@
 
 #include <tfpp/api/refactor/suggestions.hpp>
 #include <tfpp/impl/base/fingerprint.hpp>
+#include <tfpp/impl/project/save/recorded_blocks.hpp>
 
 #include <map>
 #include <set>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
 /// What saves remember from one to the next.
@@ -21,16 +24,6 @@ struct RecordedMove : SuggestedMove {
 
   [[nodiscard]] std::string key() const { return joined({root, "\n", from, "\n", to}); }
 };
-
-/// The digest of a block. It changes with the block's addresses, and with all that decides them.
-struct BlockDigest {
-  /// Empty if a save without moves has changed the block.
-  std::string digest{};
-  /// The variable files that have entered the digest, as `-var-file` would name them.
-  std::vector<std::string> files{};
-};
-/// By the block's address without keys, such as `module.db.aws_db_instance.main`.
-using BlockDigests = std::map<std::string, BlockDigest>;
 
 /// The parts from which a `BlockDigest` is made.
 struct DigestParts {
@@ -65,10 +58,6 @@ using StateDigests = std::set<StateDigest>;
 /// By address: the version that deleted an object, which older states still have.
 using Deletions = std::map<std::string, unsigned>;
 
-/// By the path of a root in its project.
-template <class T>
-using ByRoot = std::map<std::string, T>;
-
 /// Returns the entry of a root, or an empty one.
 template <class T>
 T entry_of(const ByRoot<T>& entries, const std::string& root) {
@@ -79,14 +68,15 @@ T entry_of(const ByRoot<T>& entries, const std::string& root) {
 /// What a manifest remembers besides the files.
 struct History {
   std::vector<RecordedMove> moves{};
-  /// The objects that seem to have been renamed without a move, each with the move that it lacks.
+  /// The objects that an earlier release let go although they seemed renamed, each with the move
+  /// that it lacks.
   std::vector<RecordedMove> missing_moves{};
   ByRoot<Deletions> deleted{};
-  /// Whether any save had moves. Only then are `blocks` and `states` recorded.
+  /// Whether `blocks` and `states` are recorded. Earlier releases did that only on request.
   bool follows_edits = false;
   /// The digests of all roots, generated or hand-written.
-  ByRoot<BlockDigests> blocks{};
-  /// The states of the generated roots at the last save with moves, and at each save since.
+  RecordedBlocks blocks{};
+  /// The states of the generated roots at the last save.
   ByRoot<StateDigests> states{};
   /// The states of the hand-written roots. One that is gone stays until a generated root takes
   /// over.
@@ -104,20 +94,40 @@ struct History {
     for (std::vector<RecordedMove>* list : {&moves, &missing_moves})
       std::erase_if(*list, [&](const RecordedMove& move) { return move.root == root; });
     deleted.erase(root);
-    blocks.erase(root);
+    ByRoot<SharedDigests> others = blocks.all();
+    others.erase(root);
+    blocks = RecordedBlocks(std::move(others));
     states.erase(root);
     hand_written.erase(root);
   }
 };
 
-/// An object that `refuse_losses` protects.
+/// Stands for the state of a root in `ProjectOptions::accepted_losses`.
+inline constexpr std::string_view state_address = "state";
+
+/// What a save may cost, and so asks about.
 struct Loss {
+  /// That of an object, or `state_address`. It is empty for a whole root.
   std::string address{};
   std::string reason{};
   /// Continues `reason`, with the advice that all objects of a renamed scope share.
   std::string scope_advice{};
+  /// If the advice proposes a move: the only address that accepts the loss.
+  std::string exact_address{};
+  /// Whether the object exists with the values that the files give, and is lost.
+  bool is_certain = false;
 
   [[nodiscard]] MoveWarning warning() const { return {address, reason + scope_advice}; }
+};
+
+/// A move that a save records only if the user accepts it.
+struct ProposedMove : SuggestedMove {
+  /// The exact addresses of the objects that it takes.
+  std::vector<std::string> objects{};
+  /// The names of their arguments that change too.
+  std::set<std::string> changes{};
+  /// Says how to write the move in the program.
+  std::string advice{};
 };
 
 /// What a step of a save has to say.
@@ -126,10 +136,11 @@ struct SaveFindings {
   std::vector<std::string> warnings{};
   /// The changes by hand that keep the folder from being current until a save records them.
   std::set<std::string> unrecorded{};
-  /// The objects that `refuse_losses` protects, whether or not the program accepts their loss.
+  /// What needs an answer, whether or not the options give one.
   ByRoot<std::vector<Loss>> losses{};
+  ByRoot<std::vector<ProposedMove>> proposals{};
 
-  /// @param later Has only `unknown` objects among its `moves`.
+  /// @param later Has only `unknown` objects among its `moves`, and no `proposals`.
   void add(SaveFindings later) {
     for (const auto& [root, found] : later.moves)
       for (const MoveWarning& object : found.unknown) moves[root].unknown.push_back(object);

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/project/refactor/possible_losses.hpp>
-#include <tfpp/impl/project/save/missing_moves.hpp>
+#include <tfpp/impl/project/save/address_fates.hpp>
 
 #include <algorithm>
 #include <map>
@@ -25,7 +25,7 @@ struct LostObjects {
     all.insert(all.end(), added.begin(), added.end());
     const MoveOutcome outcome(before, after, MoveGraph(after.declarations(), all));
     const AddressFates fates(after, all);
-    renames = LikelyRenames::of(outcome, [](const std::string&) { return false; });
+    renames = LikelyRenames(outcome, [](const InventoryItem&) { return false; }).by_address();
     for (std::size_t i = 0; i < before.items().size(); ++i) {
       const InventoryItem& item = before.items()[i];
       if (!item.is_object()) continue;
@@ -35,8 +35,10 @@ struct LostObjects {
       const bool is_single = state == PossibleLosses::State::single;
       const bool is_gone =
           fate.kind == MoveOutcome::Kind::gone && (is_single || !fates.is_moved(item.address));
-      if (is_gone || (is_single && fate.kind == MoveOutcome::Kind::replaced))
+      if (is_gone || (is_single && fate.kind == MoveOutcome::Kind::replaced)) {
         found.lost.push_back({item.address, fate.reason});
+        if (!outcome.only_swaps_arguments(i)) at_risk.push_back(found.lost.back());
+      }
       if (is_gone && fate.heir != ObjectMatching::none)
         renames[item.address] = {movable_address(item), movable_address(after.items()[fate.heir])};
     }
@@ -46,6 +48,7 @@ struct LostObjects {
         continue;
       (entry->risk == PossibleLosses::Risk::gone ? found.lost : found.unknown)
           .push_back({entry->item.address, entry->reason()});
+      if (entry->may_be_lost()) at_risk.push_back({entry->item.address, entry->reason()});
     }
     // Terraform takes only one move to an address, so a new one must lead to the start of a chain.
     for (auto& [address, rename] : renames) {
@@ -57,6 +60,8 @@ struct LostObjects {
 
   /// Has only `lost` and `unknown` objects.
   MoveSuggestions found{};
+  /// Those of them that a save asks about.
+  std::vector<MoveWarning> at_risk{};
   std::map<std::string, LikelyRename> renames{};
 };
 

@@ -14,6 +14,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -63,7 +64,9 @@ struct Manifest {
     Manifest manifest;
     if (!text) return manifest;
     Diagnostics problems;
-    const JsonValue json = parse_json_object(*text, path, problems);
+    std::string rest = *text;
+    std::string blocks = take_blocks(rest);
+    const JsonValue json = parse_json_object(rest, path, problems);
     const auto reject = [&](std::string_view reason) {
       fail({"cannot read the manifest ", path, ": ", reason,
             " Restore it, because it has the recorded moves."});
@@ -83,7 +86,8 @@ struct Manifest {
       manifest.files.emplace(file.name, fingerprints.value_or(std::vector<std::string>()));
     }
     try {
-      manifest.history = version == 1 ? digests_of_version_1(json) : digests_in(json);
+      manifest.history =
+          version == 1 ? digests_of_version_1(json) : digests_in(json, std::move(blocks));
       manifest.history.deleted = table_in<Deletions>(json, "deleted");
       manifest.history.originals = table_in<std::string>(json, "originals");
       for (const ValueReader root : json["former_roots"])
@@ -163,17 +167,21 @@ struct Manifest {
     if (!history.moves.empty()) json.set("moves", json_of(history.moves));
     if (!history.missing_moves.empty()) json.set("missing_moves", json_of(history.missing_moves));
     if (!history.deleted.empty()) json.set("deleted", history.deleted);
-    if (history.follows_edits) add_blocks_to(json);
+    if (history.follows_edits) json.set("blocks", Object{});
+    if (history.follows_edits && !history.blocks.files().empty())
+      json.set("variable_files", history.blocks.files());
     if (!history.states.empty()) json.set("states", json_of(history.states));
     if (!history.hand_written.empty()) json.set("hand_written", json_of(history.hand_written));
     if (!history.former_roots.empty()) json.set("former_roots", history.former_roots);
-    return JsonValue(json).json(Layout::pretty) + '\n';
+    std::string out = JsonValue(json).json(Layout::pretty) + '\n';
+    if (history.follows_edits)
+      out.replace(out.find(blocks_key) + blocks_key.size(), 2, history.blocks.json());
+    return out;
   }
 
  private:
+  static constexpr std::string_view blocks_key = "\n  \"blocks\": ";
   static constexpr std::string_view layout_mark_start = "content ";
-
-  using FileLists = std::map<std::string, std::vector<std::string>>;
 
   template <class T>
   static ByRoot<T> table_in(const JsonValue& json, std::string_view name) {
@@ -204,9 +212,11 @@ struct Manifest {
 
   static History digests_of_version_1(const JsonValue& json) {
     History out{.follows_edits = json["addresses"].exists()};
+    ByRoot<SharedDigests> blocks;
     for (const char* name : {"hand_written_addresses", "addresses"})
       for (const auto& [root, table] : table_in<TextTable>(json, name))
-        out.blocks[root] = migrated_blocks(root, table);
+        blocks[root] = std::make_shared<BlockDigests>(migrated_blocks(root, table));
+    out.blocks = RecordedBlocks(std::move(blocks));
     for (const auto& [root, table] : table_in<TextTable>(json, "states"))
       out.states[root] = migrated_states(table);
     for (const auto& [root, table] : table_in<TextTable>(json, "hand_written"))
@@ -215,30 +225,27 @@ struct Manifest {
     return out;
   }
 
-  static History digests_in(const JsonValue& json) {
-    History out{.follows_edits = json["blocks"].exists(),
-                .states = states_in(json, "states"),
-                .hand_written = states_in(json, "hand_written")};
-    ByRoot<FileLists> lists = table_in<FileLists>(json, "variable_files");
-    for (const auto& [root, table] : table_in<TextTable>(json, "blocks")) {
-      BlockDigests& blocks = out.blocks[root];
-      for (const auto& [block, digest] : table) blocks[block] = {digest, lists[root][block]};
-    }
+  /// Takes the digests out of a text that is laid out as `text` writes it, and returns them.
+  static std::string take_blocks(std::string& text) {
+    constexpr std::string_view last_line = "\n  }";
+    const std::size_t key = text.find(joined({blocks_key, "{\n"}));
+    const std::size_t end = text.find(last_line, key);
+    if (end == std::string::npos) return {};
+    const std::size_t start = key + blocks_key.size();
+    std::string out = text.substr(start, end + last_line.size() - start);
+    text.replace(start, out.size(), "{}");
     return out;
   }
 
-  void add_blocks_to(Object& json) const {
-    ByRoot<TextTable> digests;
-    ByRoot<FileLists> lists;
-    for (const auto& [root, blocks] : history.blocks) {
-      TextTable& table = digests[root];
-      for (const auto& [block, own] : blocks) {
-        table[block] = own.digest;
-        if (!own.files.empty()) lists[root][block] = own.files;
-      }
-    }
-    json.set("blocks", digests);
-    if (!lists.empty()) json.set("variable_files", lists);
+  /// @param blocks The result of `take_blocks`.
+  static History digests_in(const JsonValue& json, std::string blocks) {
+    History out{.follows_edits = json["blocks"].exists(),
+                .states = states_in(json, "states"),
+                .hand_written = states_in(json, "hand_written")};
+    if (!out.follows_edits) return out;
+    out.blocks = {blocks.empty() ? RecordedBlocks::indented(json["blocks"]) : std::move(blocks),
+                  table_in<RecordedBlocks::Files::mapped_type>(json, "variable_files")};
+    return out;
   }
 
   static ByRoot<StateDigests> states_in(const JsonValue& json, std::string_view name) {

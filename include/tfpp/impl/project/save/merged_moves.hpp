@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/stable_sort.hpp>
-#include <tfpp/impl/project/save/missing_moves.hpp>
+#include <tfpp/impl/project/save/address_fates.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -13,14 +13,15 @@
 /// The advice to add a `Moved` block: its text, and the module that should get the block.
 namespace tfpp::detail {
 
+inline std::string cpp_literal(const std::string& address) {
+  if (address.find_first_of("\"\\") == std::string::npos) return joined({"\"", address, "\""});
+  return cpp::raw_literal(address);
+}
+
 /// Returns advice with the C++ line for a move, or without one if `to` is empty.
 inline std::string advice_to_move(const std::string& from, const std::string& to) {
   if (to.empty()) return "; if it was renamed, add a move";
-  const auto literal = [](const std::string& address) {
-    if (address.find('"') == std::string::npos) return joined({"\"", address, "\""});
-    return cpp::raw_literal(address);
-  };
-  return joined({"; if it was renamed, add Moved(", literal(from), ", ", literal(to), ")"});
+  return joined({"; if it was renamed, add Moved(", cpp_literal(from), ", ", cpp_literal(to), ")"});
 }
 
 /// A move, with the addresses that it has in the module in `folder`.

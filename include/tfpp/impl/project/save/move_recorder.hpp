@@ -4,11 +4,11 @@
 #include <tfpp/impl/project/refactor/earlier_moves.hpp>
 #include <tfpp/impl/project/refactor/move_finder.hpp>
 #include <tfpp/impl/project/refactor/skipped_versions.hpp>
-#include <tfpp/impl/project/save/accepted_losses.hpp>
+#include <tfpp/impl/project/save/address_fates.hpp>
+#include <tfpp/impl/project/save/answers.hpp>
 #include <tfpp/impl/project/save/branch_links.hpp>
 #include <tfpp/impl/project/save/lost_objects.hpp>
 #include <tfpp/impl/project/save/merged_moves.hpp>
-#include <tfpp/impl/project/save/missing_moves.hpp>
 #include <tfpp/impl/project/save/project_change.hpp>
 #include <tfpp/impl/project/save/state_succession.hpp>
 
@@ -18,6 +18,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -69,8 +70,7 @@ class MoveRecorder {
       for (RecordedMove& move : moves) move.root = root;
       unused.erase(root);
       unused.erase(former);
-      if (options_.moves || !moves.empty() || !lost_.missing_moves.empty())
-        report(root, update(root, former, moves));
+      report(root, update(root, former, moves));
       keep_hand_written(root, moves);
       all.insert(all.end(), moves.begin(), moves.end());
     }
@@ -84,10 +84,12 @@ class MoveRecorder {
            "the root is no longer in the project, and its recorded moves apply only at this path; "
            "if its state lives on elsewhere, apply the previous version to it first"});
     }
-    if (!options_.moves) report_discarded(all);
-    if (options_.moves && !manifest_.history.follows_edits) report_edited_files();
-    return {{std::move(all), std::move(lost_.missing_moves), std::move(deleted_)},
-            {.moves = std::move(found_), .losses = std::move(lost_.by_root)}};
+    if (!manifest_.history.follows_edits) report_edited_files();
+    return {{std::move(all), std::move(missing_), std::move(deleted_)},
+            {.moves = std::move(found_),
+             .warnings = std::move(warnings_),
+             .losses = std::move(losses_),
+             .proposals = std::move(proposals_)}};
   }
 
  private:
@@ -99,10 +101,10 @@ class MoveRecorder {
   }
   /// Returns whether `root` has all the blocks that were recorded for `former`, unchanged.
   bool has_recorded_blocks(const std::string& root, const std::string& former) {
-    const auto recorded = manifest_.history.blocks.find(former);
+    const auto recorded = manifest_.history.blocks.all().find(former);
     const RootDigests now = after_.digests_of(root);
-    return recorded != manifest_.history.blocks.end() &&
-           std::ranges::all_of(recorded->second, [&](const auto& block) {
+    return recorded != manifest_.history.blocks.all().end() &&
+           std::ranges::all_of(*recorded->second, [&](const auto& block) {
              return now.has(block.first, block.second);
            });
   }
@@ -120,15 +122,6 @@ class MoveRecorder {
           {path, "it has errors, so a move that only it has cannot be kept; read the plan"});
     if (!manifest_.files.contains(path))
       moves.insert(moves.begin(), file.moves.begin(), file.moves.end());
-  }
-
-  void report_discarded(const std::vector<RecordedMove>& kept) {
-    std::set<std::string> lost = saved_.draft_moves();
-    for (const RecordedMove& move : kept) lost.erase(move.key());
-    if (lost.empty()) return;
-    found_["."].unknown.push_back({"an interrupted save",
-                                   "its new moves were discarded, and a save without moves finds "
-                                   "none; add moved blocks, and read the plan"});
   }
 
   void report_edited_files() {
@@ -153,7 +146,7 @@ class MoveRecorder {
   }
 
   void drop_expired(std::vector<RecordedMove>& moves) const {
-    const unsigned oldest = options_.moves.value_or(MoveHistory()).drop_before;
+    const unsigned oldest = options_.moves.drop_before;
     std::erase_if(moves, [&](const RecordedMove& move) { return move.version < oldest; });
   }
 
@@ -169,7 +162,6 @@ class MoveRecorder {
                          std::vector<RecordedMove>& moves) {
     const std::vector<MoveStatement> known = statements_of(moves);
     drop_expired(moves);
-    const std::vector<MoveStatement> expired = without(known, statements_of(moves));
     const RootVersion next = after_.root(root);
     RootVersion last = before_.root(former);
     // The variable files of a renamed root may have been moved to its new folder already.
@@ -177,31 +169,54 @@ class MoveRecorder {
       last.borrow_values(*next.directory, /*over_defaults=*/true);
     if (!*next.directory) {
       MoveSuggestions failed{.diagnostics = after_.files().located(errors_of(*next.directory))};
-      if (options_.moves && change_.rewrites_configuration())
+      if (change_.rewrites_configuration())
         failed.unknown.push_back(
             {"the root " + root,
              "it has errors, so this save records no moves; if blocks have moved, restore the "
              "directory, repair the errors and save again, or add moved blocks"});
       for (const MoveWarning& one : failed.unknown)
-        lost_.by_root[root].push_back({one.address, one.reason});
+        losses_[root].push_back({{}, one.reason + first_error(failed.diagnostics)});
       return failed;
     }
     const LoadedDirectory& previous = *last.directory;
+    const bool has_earlier = previous && !previous.partial().empty();
+    MoveSuggestions news;
+    if (has_earlier || !moves.empty() || !missing_.empty() || saved_.has_foreign_files())
+      news = compare(root, former, has_earlier ? &last : nullptr, next, known, moves);
+    // Before the first save, a hand-written override file has nothing to override.
+    if (!previous && !previous.files().empty() && !manifest_.files.empty())
+      news.diagnostics = before_.files().located(errors_of(previous));
+    return news;
+  }
+
+  static std::string first_error(const Diagnostics& diagnostics) {
+    for (const Diagnostic& one : diagnostics)
+      if (one.severity == Severity::error)
+        return joined({". The first error is in ", one.range.file, ":",
+                       std::to_string(one.range.start.line), ": ", one.summary});
+    return {};
+  }
+
+  /// @param last Null if there is no earlier version that loads.
+  /// @param known The recorded moves, with those that have expired.
+  MoveSuggestions compare(const std::string& root, const std::string& former,
+                          const RootVersion* last, const RootVersion& next,
+                          const std::vector<MoveStatement>& known,
+                          std::vector<RecordedMove>& moves) {
+    const std::vector<MoveStatement> expired = without(known, statements_of(moves));
     const Inventory after(next);
     std::optional<Inventory> old;
-    if (previous && !previous.partial().empty()) old.emplace(last);
+    if (last != nullptr) old.emplace(*last);
     const Inventory& before = old ? *old : after;
     // Terraform implies a move only from the latest address, and only if no block names it.
     const MoveFinder finder(before, after,
-                            {options_.moves.has_value(), MoveGraph::Implied::ignored});
-    MoveSuggestions news =
-        options_.moves && old ? finder.suggestions() : MoveSuggestions{.moves = finder.moves()};
-    // Before the first save, a hand-written override file has nothing to override.
-    if (options_.moves && !previous && !previous.files().empty() && !manifest_.files.empty())
-      news.diagnostics = before_.files().located(errors_of(previous));
-
+                            {.implied = MoveGraph::Implied::ignored,
+                             .by_likeness = true,
+                             .given_up = accepted_.exact_in(root)});
+    MoveSuggestions news = old ? finder.suggestions() : MoveSuggestions();
     const Statements past = carry_over(root, known, before, after, finder, moves, news);
-    const bool is_merge = options_.moves && saved_.has_foreign_files();
+    propose(root, finder, news);
+    const bool is_merge = saved_.has_foreign_files();
     if (is_merge) link_branches(root, former, expired, before, after, moves, news);
     if (is_merge || past.has_merged) {
       const AddressFates fates(after, all_statements(after, moves));
@@ -209,39 +224,61 @@ class MoveRecorder {
       std::erase_if(news.refused,
                     [&](const RefusedMove& one) { return is_merge && fates.is_moved(one.from); });
     }
-    std::map<std::string, LikelyRename> renames;
-    if (options_.moves && old) {
+    if (last != nullptr) {
       const PossibleLosses losses(
-          last, next, statements_of(moves),
+          *last, next, statements_of(moves),
           is_merge ? PossibleLosses::State::merged : PossibleLosses::State::single);
       losses.add_to(news);
-      report_skipped_versions(last, next, before, after, past, deleted_in(root, former), moves,
+      report_skipped_versions(*last, next, before, after, past, deleted_in(root, former), moves,
                               news);
       report_losses(root, losses, after, news);
-      renames = LikelyRenames::of(finder.outcome(), [&](const std::string& address) {
-        return accepts_loss(options_, root, address);
-      });
     }
-    lost_.update(root, former, after, all_statements(after, moves),
-                 advice_on(root, std::move(renames)), news);
-    if (options_.moves)
-      for (ProjectVersion& side : change_.sides())
-        report_side(root, side.root(former), next, moves, news);
-    if (saved_.is_laid_over())
-      std::erase_if(lost_.by_root[root],
-                    [&](const Loss& object) { return is_hand_written(former, object.address); });
+    add_losses(root, former, AddressFates(after, all_statements(after, moves)),
+               RenameAdvice(finder.likely_renames().by_address(), advice_in(root)), news);
+    std::set<std::string_view> swapped;
+    for (std::size_t i = 0; i < before.items().size(); ++i)
+      if (finder.outcome().only_swaps_arguments(i)) swapped.insert(before.items()[i].address);
+    std::erase_if(losses_[root], [&](const Loss& loss) { return swapped.contains(loss.address); });
+    for (ProjectVersion& side : change_.sides())
+      report_side(root, side.root(former), next, moves, news);
+    add_advice(proposals_[root], advice_in(root));
     return news;
   }
 
-  /// Returns whether hand-written files alone declare an object. The program has at most changed
-  /// a value that they read, so the save only reports its loss.
-  bool is_hand_written(const std::string& root, const std::string& address) {
-    const std::optional<InstanceAddress> block = InstanceAddress::parse(block_address_of(address));
-    const auto generates = [&](ProjectVersion& version) {
-      return version.generated_steps(root, *block) != 0;
-    };
-    return block && after_.files().load(root).partial().find(block->steps.front().name) &&
-           !generates(before_) && std::ranges::none_of(change_.sides(), generates);
+  /// Notes the new moves that need the user's consent. Those of a merged branch have it already.
+  void propose(const std::string& root, const MoveFinder& finder, const MoveSuggestions& news) {
+    std::set<std::string_view> starts;
+    for (const SuggestedMove& move : news.moves) starts.insert(move.from);
+    for (ProposedMove& move : proposals_of(finder))
+      if (starts.contains(move.from)) proposals_[root].push_back(std::move(move));
+    for (std::string& warning : changed_with_moves(root, finder.outcome()))
+      warnings_.push_back(std::move(warning));
+  }
+
+  /// Notes the lost objects, with the `Moved` line for each that looks renamed.
+  void add_losses(const std::string& root, const std::string& former, const AddressFates& fates,
+                  const RenameAdvice& renames, MoveSuggestions& news) {
+    std::vector<Loss>& losses = losses_[root];
+    for (Loss& object : losses) object = renames.loss_of(object.warning());
+    for (MoveWarning& object : news.lost) {
+      object = losses.emplace_back(renames.loss_of(object)).warning();
+      losses.back().is_certain = true;
+    }
+    std::erase_if(losses, [&](const Loss& object) { return fates.is_removed(object.address); });
+    std::erase_if(missing_, [&](const RecordedMove& move) {
+      return move.root == former &&
+             (move.version < new_version() || fates.is_kept(move.from) ||
+              fates.is_removed(move.from) || accepted_.covers(root, move.from));
+    });
+    for (RecordedMove& move : missing_) {
+      if (move.root != former) continue;
+      move.root = root;
+      move.to = fates.destination_of(move.to);
+      news.lost.push_back(
+          {move.from,
+           joined({"an earlier save dropped its address", renames.for_move(move.from, move.to),
+                   ", and otherwise list it in accepted_losses or raise the version"})});
+    }
   }
 
   /// Keeps the moves that only the files of a merged branch have.
@@ -250,19 +287,18 @@ class MoveRecorder {
                      const Inventory& after, std::vector<RecordedMove>& moves,
                      MoveSuggestions& news) {
     const std::set<MoveStatement> unwanted(expired.begin(), expired.end());
-    BranchLinks links(after);
+    BranchLinks links(after, accepted_.exact_in(root));
     links.add(before, unwanted);
     for (ProjectVersion& side : change_.sides())
       if (const RootVersion version = side.root(former); *version.directory)
         links.add(Inventory(version), unwanted);
-    links.connect(moves, {{}, root, new_version()}, news);
+    links.connect(moves, {{}, root, new_version()}, news, proposals_[root]);
   }
 
-  RenameAdvice advice_on(const std::string& root, std::map<std::string, LikelyRename> renames) {
-    return RenameAdvice(std::move(renames),
-                        [this, root](const std::string& from, const std::string& to) {
-                          return advice_in_project(assembly_, after_.files(), root, from, to);
-                        });
+  RenameAdvice::MoveAdvice advice_in(const std::string& root) {
+    return [this, root](const std::string& from, const std::string& to) {
+      return advice_in_project(assembly_, after_.files(), root, from, to);
+    };
   }
 
   /// Reports what a state loses that has one side of a merge.
@@ -274,7 +310,7 @@ class MoveRecorder {
                                      "read the plan of each branch's state"});
     }
     const LostObjects objects(side, next, statements_of(moves), PossibleLosses::State::merged);
-    const RenameAdvice renames = advice_on(root, objects.renames);
+    const RenameAdvice renames(objects.renames, advice_in(root));
     std::set<std::string> said;
     for (const auto* list : {&news.lost, &news.unknown})
       for (const MoveWarning& object : *list) said.insert(object.address);
@@ -284,7 +320,7 @@ class MoveRecorder {
           accepted.contains(block_address_of(object.address)) || said.contains(object.address))
         continue;
       object.reason = joined({"a merged branch has it, but ", object.reason, accept_again});
-      news.lost.push_back(lost_.by_root[root].emplace_back(renames.loss_of(object)).warning());
+      news.lost.push_back(losses_[root].emplace_back(renames.loss_of(object)).warning());
       if (InstanceAddress::parse(object.address)) deleted_[root][object.address] = new_version();
     }
     for (const MoveWarning& object : objects.found.unknown)
@@ -321,7 +357,7 @@ class MoveRecorder {
     add_merged(merged, after, moves, news);
     // The other branch did not know this version, so Terraform may reject its moves here.
     fit({statements_of(moves), after.declarations().moves, after, after,
-         MoveFinder(after, after, {false, MoveGraph::Implied::ignored})},
+         MoveFinder(after, after, {.by_content = false, .implied = MoveGraph::Implied::ignored})},
         {});
     return past;
   }
@@ -355,8 +391,7 @@ class MoveRecorder {
                      const MoveSuggestions& news) {
     record_deletions(root, losses, after, news);
     for (const PossibleLosses::Entry* entry : losses.missing_from({.lost = news.lost}))
-      if (entry->risk == PossibleLosses::Risk::gone)
-        lost_.by_root[root].push_back({entry->item.address, entry->reason()});
+      if (entry->may_be_lost()) losses_[root].push_back({entry->item.address, entry->reason()});
   }
 
   Deletions& deleted_in(const std::string& root, const std::string& former) {
@@ -364,7 +399,7 @@ class MoveRecorder {
     if (former != root) deleted = entry_of(manifest_.history.deleted, former);
     if (!after_.roots().contains(former)) deleted_.erase(former);
     std::erase_if(deleted,
-                  [&](const auto& entry) { return entry.second < options_.moves->drop_before; });
+                  [&](const auto& entry) { return entry.second < options_.moves.drop_before; });
     return deleted;
   }
 
@@ -395,9 +430,7 @@ class MoveRecorder {
                                                      const std::vector<RecordedMove>& earlier,
                                                      const EarlierMoves& carried,
                                                      const std::vector<SuggestedMove>& news) const {
-    unsigned version = 1;
-    for (const RecordedMove& move : earlier) version = (std::max)(version, move.version);
-    if (options_.moves) version = new_version();
+    const unsigned version = new_version();
     std::vector<RecordedMove> records;
     records.reserve(carried.moves().size() + news.size());
     for (const auto& [statement, origin] : carried.moves()) {
@@ -416,7 +449,11 @@ class MoveRecorder {
   const Manifest& manifest_;
   const ProjectOptions& options_;
   ByRoot<Deletions> deleted_ = manifest_.history.deleted;
-  LossRecord lost_{options_, manifest_.history.missing_moves};
+  std::vector<RecordedMove> missing_ = manifest_.history.missing_moves;
+  AcceptedList accepted_{options_.accepted_losses};
+  ByRoot<std::vector<Loss>> losses_{};
+  ByRoot<std::vector<ProposedMove>> proposals_{};
+  std::vector<std::string> warnings_{};
   ProjectChange& change_;
   ProjectVersion& before_;
   ProjectVersion& after_;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/project/save/address_groups.hpp>
 #include <tfpp/impl/project/save/edit_recorder.hpp>
 #include <tfpp/impl/project/save/folder_update.hpp>
 #include <tfpp/impl/project/save/kept_layout.hpp>
@@ -9,6 +10,8 @@
 #include <tfpp/impl/project/save/unmanaged_roots.hpp>
 
 #include <algorithm>
+#include <cstddef>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -22,19 +25,14 @@ struct NextVersion {
   FileContents files{};
   History history{};
   SaveFindings findings{};
-  /// Whether any root reads a file that is kept by hand.
-  bool has_hand_written_inputs = false;
+  /// Whether `history` says nothing new. The manifest of an earlier release then stays as it is.
+  bool keeps_history = false;
   LayoutMarks layout_marks{};
+  /// By the earlier path of a root: the root that has its state now.
+  ByRoot<std::string> successors{};
+  /// Filled in only for a long question, whose patterns must cover nothing else.
+  std::set<RootAddress> earlier_objects{};
 };
-
-/// Returns the files of a project, with a `moved.tf.json` in each root that has `moves`.
-inline FileContents rendered_with_moves(Assembly& assembly, const std::vector<RecordedMove>& moves,
-                                        const ProjectOptions& options) {
-  const std::set<std::string> roots(assembly.order().begin(), assembly.order().end());
-  for (const RecordedMove& move : moves)
-    if (roots.contains(move.root)) assembly.add_move(move);
-  return assembly.render(options.write, options.source_map);
-}
 
 /// Warns of the variable files that the project still writes for a root that this save removes.
 inline void warn_of_leftovers(NextVersion& next, const History& last) {
@@ -50,56 +48,128 @@ inline void warn_of_leftovers(NextVersion& next, const History& last) {
   }
 }
 
-/// Returns `next` with the moves, states and digests that follow from comparing it with the folder.
-inline NextVersion with_history(NextVersion next, Assembly& assembly, ProjectChange& change,
-                                const SavedFolder& saved, const ProjectOptions& options) {
-  const StateSuccession succession(change.before(), change.after(), saved.history());
+/// Returns whether the digests describe the files of the last save.
+inline bool has_whole_record(const History& history) {
+  return history.follows_edits && !history.is_migrated && !history.blocks.has_empty_digest();
+}
+
+/// Limits the comparison of each root to the blocks that may have changed.
+inline void leave_out_unchanged(ProjectChange& change, const StateSuccession& succession,
+                                const SavedFolder& saved) {
+  if (saved.has_foreign_files() || saved.manifest().is_pending ||
+      !has_whole_record(saved.history()))
+    return;
+  ByRoot<std::set<std::string>> named;
+  for (const auto* moves : {&saved.history().moves, &saved.history().missing_moves})
+    for (const RecordedMove& move : *moves)
+      for (const std::string* end : {&move.from, &move.to})
+        if (const std::optional<InstanceAddress> address = InstanceAddress::parse(*end))
+          named[move.root].insert(address->steps.front().name);
+  for (const auto& [root, state] : change.after().roots())
+    if (succession.former_path_of(root) != root) return;
+  for (const auto& [root, state] : change.after().roots())
+    if (saved.history().states.contains(root)) change.leave_out_unchanged(root, named[root]);
+}
+
+/// Adds the moves, states and digests that follow from comparing `next` with the folder.
+/// @param is_idle Whether the save changes no file, apart from those with moves.
+inline void add_comparison(NextVersion& next, const Assembly& assembly, ProjectChange& change,
+                           const SavedFolder& saved, const ProjectOptions& options, bool is_idle) {
+  const History& last = saved.history();
+  const StateSuccession succession(change.before(), change.after(), last);
+  leave_out_unchanged(change, succession, saved);
   Recorded<MoveRecord> moves =
       MoveRecorder(assembly, next.files, saved, change, succession, options).run();
+  for (const auto& [root, state] : change.after().roots())
+    next.successors[succession.former_path_of(root)] = root;
   next.history.moves = std::move(moves.record.moves);
   next.history.missing_moves = std::move(moves.record.missing_moves);
-  next.findings.add({.losses = std::move(moves.findings.losses)});
   next.history.deleted = std::move(moves.record.deleted);
-  next.findings.moves = std::move(moves.findings.moves);
+  next.findings.moves = std::exchange(moves.findings.moves, {});
+  next.findings.proposals = std::exchange(moves.findings.proposals, {});
+  next.findings.add(std::move(moves.findings));
+
   // Whoever edits only hand-written files need not save, so they alone change no record.
-  const bool is_idle = saved.is_laid_over() && saved.history().follows_edits &&
-                       !change.changes_files() && !saved.has_foreign_files();
-  if (options.moves) {
-    Recorded states = record_states(change, succession, saved);
-    next.history.states = std::move(states.record);
-    next.history.follows_edits = true;
-    if (!is_idle) next.findings.add(std::move(states.findings));
-    for (const std::string& root : succession.taken_over()) next.history.hand_written.erase(root);
-  } else {
-    next.history.states = record_states_without_moves(change.after(), saved.history().states);
-  }
-  if (next.history.follows_edits) {
-    Recorded blocks =
-        EditRecorder(change, saved, next.history.moves, options.moves.has_value()).run(succession);
-    next.history.blocks = std::move(blocks.record);
-    next.findings.add(std::move(blocks.findings));
-    next.history.former_roots = change.after().former_roots();
-    warn_of_leftovers(next, saved.history());
-  }
-  if (is_idle && next.findings.unrecorded.empty()) {
-    for (const auto member : {&History::states, &History::hand_written})
-      next.history.*member = saved.history().*member;
-    next.history.blocks = saved.history().blocks;
-    next.history.former_roots = saved.history().former_roots;
-  }
-  next.has_hand_written_inputs = change.after().files().has_own_files();
-  // A `moved.tf.json` of the program itself is rendered again, with the recorded moves.
+  const bool keeps_record = is_idle && last.follows_edits;
+  Recorded states = record_states(change, succession, saved);
+  next.history.states = std::move(states.record);
+  if (!keeps_record) next.findings.add(std::move(states.findings));
+  for (const std::string& root : succession.taken_over()) next.history.hand_written.erase(root);
+  Recorded blocks = EditRecorder(change, saved, next.history.moves).run(succession);
+  next.history.blocks = std::move(blocks.record);
+  next.findings.add(std::move(blocks.findings));
+  next.history.follows_edits = true;
+  next.history.former_roots = change.after().former_roots();
+  warn_of_leftovers(next, last);
+  if (!keeps_record || !next.findings.unrecorded.empty()) return;
+  for (const auto member : {&History::states, &History::hand_written})
+    next.history.*member = last.*member;
+  next.history.blocks = last.blocks;
+  next.history.former_roots = last.former_roots;
+  next.keeps_history = last.is_migrated && next.history.deleted == last.deleted &&
+                       next.history.moves.size() == last.moves.size() &&
+                       next.findings.moves.empty();
+}
+
+/// Returns whether a save that changes no file has nothing to find or to record.
+inline bool needs_no_comparison(const Assembly& assembly, const SavedFolder& saved,
+                                const ProjectOptions& options) {
+  const History& last = saved.history();
+  const auto is_recorded = [&](const std::string& root) { return last.states.contains(root); };
+  const auto may_be_outdated = [&](const RecordedMove& move) {
+    return move.is_merged || move.version < options.moves.drop_before;
+  };
+  // A hand-written block may have taken an address that a recorded move has left.
+  const auto is_hand_written = [&](const std::string& path) { return !saved.is_generated(path); };
+  return has_whole_record(last) && !saved.manifest().is_pending && !saved.has_lost_report() &&
+         last.missing_moves.empty() && last.states.size() == assembly.order().size() &&
+         std::ranges::all_of(assembly.order(), is_recorded) &&
+         std::ranges::none_of(last.moves, may_be_outdated) &&
+         (last.moves.empty() ||
+          std::ranges::none_of(saved.reader().terraform_files(), is_hand_written));
+}
+
+/// Adds the recorded moves to the files of `next`.
+inline void add_moved_files(NextVersion& next, Assembly& assembly, const SavedFolder& saved,
+                            const ProjectOptions& options) {
+  const std::set<std::string> roots(assembly.order().begin(), assembly.order().end());
+  std::set<std::string> paths;
   for (const RecordedMove& move : next.history.moves) {
-    const std::string path = path_in(move.root, moved_file);
-    next.files.erase(path);
+    if (!roots.contains(move.root)) continue;
+    assembly.add_move(move);
+    paths.insert(path_in(move.root, moved_file));
+  }
+  // A `moved.tf.json` of the program itself is rendered again.
+  for (const std::string& path : paths) {
     next.files.erase(joined({path, source_map_suffix}));
     next.layout_marks.erase(path);
+    assembly.render_into(next.files, path, options.write, options.source_map);
   }
-  if (!next.history.moves.empty())
-    next.files.merge(
-        saved.without_sources(rendered_with_moves(assembly, next.history.moves, options)));
   keep_layouts(next.files, next.layout_marks, assembly, saved, options, next.findings.warnings);
-  return next;
+}
+
+/// Returns whether the question about `findings` may shorten its lists.
+inline bool may_be_long(const SaveFindings& findings) {
+  std::size_t count = 0;
+  for (const auto& [root, losses] : findings.losses) count += losses.size();
+  for (const auto& [root, moves] : findings.proposals) count += moves.size();
+  return count >= AddressGroups::least_listed;
+}
+
+/// Returns the objects that the last save had, with the values that its files give.
+inline std::set<RootAddress> earlier_objects(ProjectChange& change) {
+  std::set<std::string> roots = change.before().hand_written();
+  for (const auto& [root, state] : change.before().roots()) roots.insert(root);
+  std::set<RootAddress> out;
+  for (const std::string& root : roots) {
+    RootVersion version = change.before().root(root);
+    version.left_out = nullptr;
+    if (!*version.directory) continue;
+    const Inventory all(version);
+    for (const InventoryItem& item : all.items())
+      if (item.has_state) out.insert({root, movable_address(item)});
+  }
+  return out;
 }
 
 /// Works out what a save would write and report. Changes nothing in the folder.
@@ -122,7 +192,7 @@ inline NextVersion next_version(Assembly& assembly, FileContents rendered, const
   const auto exists = [&](const auto& file) {
     return file.second.is_rendered && saved.has(file.first);
   };
-  if (options.refuse_losses && !saved.has_manifest() && std::ranges::any_of(files, exists))
+  if (!saved.has_manifest() && std::ranges::any_of(files, exists))
     next.findings.warnings.push_back(
         joined({"there is no earlier version to compare with, because ", manifest_file,
                 " is missing, and the recorded moves may be missing too; restore both, or read the "
@@ -130,10 +200,23 @@ inline NextVersion next_version(Assembly& assembly, FileContents rendered, const
   UnmanagedRoots unmanaged(assembly, roots, files, saved, options);
   next.history.hand_written = unmanaged.result().record;
   next.findings.add(unmanaged.result().findings);
-  if (!options.moves && next.history.moves.empty() && !next.history.follows_edits &&
-      saved.draft_moves().empty())
-    return next;
-  return with_history(std::move(next), assembly, unmanaged.change(), saved, options);
+  const bool is_idle =
+      !saved.has_foreign_files() && !saved.is_changed_by(files, saved.files(files));
+  if (is_idle && needs_no_comparison(assembly, saved, options)) {
+    next.history.hand_written = saved.history().hand_written;
+    next.keeps_history = next.findings.unrecorded.empty();
+  } else {
+    add_comparison(next, assembly, unmanaged.change(), saved, options, is_idle);
+  }
+  // What an earlier release has let pass is only reported.
+  if (is_idle) next.findings.losses.clear();
+  // What a first save adds to hand-written files may decide their instances in any way.
+  for (auto& [root, losses] : next.findings.losses)
+    if (saved.manifest().files.empty())
+      std::erase_if(losses, [](const Loss& loss) { return !loss.is_certain; });
+  if (may_be_long(next.findings)) next.earlier_objects = earlier_objects(unmanaged.change());
+  add_moved_files(next, assembly, saved, options);
+  return next;
 }
 
 /// Returns the report of a whole save.
@@ -149,28 +232,10 @@ inline SaveReport report_of(const FolderUpdate& update, const SaveFindings& find
   if (is_dry_run && !findings.unrecorded.empty() && !report.has_changes()) {
     report.written.emplace_back(manifest_file);
     report.diff =
-        joined({"record what has changed since the last save with moves: ",
+        joined({"record what has changed since the last save: ",
                 listed(std::vector(findings.unrecorded.begin(), findings.unrecorded.end())), "\n"});
   }
   return report;
-}
-
-/// Returns the history that a save commits. The manifest of an earlier release stays as it is while
-/// the folder is up to date and there is nothing to report.
-inline History history_to_commit(const NextVersion& next, const SavedFolder& saved,
-                                 const SaveReport& report) {
-  History history = next.history;
-  const History& last = saved.history();
-  history.is_migrated = last.is_migrated && history.follows_edits == last.follows_edits &&
-                        history.hand_written == last.hand_written &&
-                        history.deleted == last.deleted &&
-                        history.moves.size() == last.moves.size() && report.moves.empty() &&
-                        report.warnings.empty() && next.findings.unrecorded.empty();
-  if (report.has_changes() || saved.manifest().is_pending || last.follows_edits ||
-      !last.hand_written.empty() || next.has_hand_written_inputs || !saved.has_manifest() ||
-      saved.is_laid_over())
-    return history;
-  return {.moves = history.moves, .deleted = history.deleted, .originals = history.originals};
 }
 
 }  // namespace tfpp::detail

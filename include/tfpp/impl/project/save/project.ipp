@@ -5,16 +5,18 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/shell_word.hpp>
 #include <tfpp/impl/project/assembly.hpp>
-#include <tfpp/impl/project/save/accepted_losses.hpp>
 #include <tfpp/impl/project/save/deleted_files.hpp>
 #include <tfpp/impl/project/save/departed_folders.hpp>
 #include <tfpp/impl/project/save/folder_update.hpp>
 #include <tfpp/impl/project/save/merge_steps.hpp>
 #include <tfpp/impl/project/save/next_version.hpp>
+#include <tfpp/impl/project/save/question.hpp>
 #include <tfpp/impl/project/save/save_outcome.hpp>
+#include <tfpp/impl/project/save/saved_differences.hpp>
 #include <tfpp/impl/project/states/apply_check.hpp>
 #include <tfpp/impl/project/states/apply_setup.hpp>
 
+#include <algorithm>
 #include <cstdio>
 #include <exception>
 #include <memory>
@@ -35,6 +37,17 @@ TFPP_INLINE void check_apply_setup(const Project& project, const ApplySetup& set
     fail(
         {"cannot apply the project: a save in ", setup.folder, " has not finished; save it again"});
   if (project.roots().size() > 1) ApplyCheck(project.roots(), setup).run();
+  const auto differences_for = [&](const std::optional<Target>& target) {
+    return saved_differences({project.roots(), project.modules(), Access::own_files(project),
+                              target, std::make_shared<FolderReader>(setup.folder)});
+  };
+  const std::set<std::string> paths = differences_for(std::nullopt);
+  // The target of the save decides how a root reads the state of another.
+  if (!paths.empty() && differences_for(Target{Product::opentofu}).empty()) return;
+  if (!paths.empty())
+    fail({"cannot apply the project: it differs from the saved files in ",
+          text::printable(setup.folder), ", namely ",
+          text::printable(listed(std::vector(paths.begin(), paths.end()))), "; save it first"});
 }
 
 inline std::vector<std::string> skipped_states_of(const Project& project) {
@@ -48,48 +61,32 @@ inline std::vector<std::string> skipped_states_of(const Project& project) {
   return {paths.begin(), paths.end()};
 }
 
-/// Adds the losses and deletions that stop a save to `report`, and returns their message.
-inline std::string add_refusals(SaveReport& report, const Refusal& losses,
-                                const DeletedFiles& deleted, const std::string& command) {
-  report.unaccepted = losses.lines();
-  std::string out = report.unaccepted.empty() ? "" : losses.text();
-  for (const std::string& path : deleted.refused())
-    report.unaccepted.push_back(text::printable(path) + ": the file would be deleted");
-  if (!deleted.refused().empty()) {
-    if (!out.empty()) out += '\n';
-    out += deleted.text(command.empty() ? "save once without ProjectOptions::refuse_deletions."
-                                        : joined({"run ", command, " --allow-deletions"}));
-  }
-  return out + deleted.advice();
-}
-
 TFPP_INLINE SaveOutcome save_project(const Project& project, const std::string& folder,
                                      const ProjectOptions& options, const std::string& command) {
   if (folder.empty())
     throw Error("cannot save a project without a directory; write \".\" for the current one");
-  if (options.refuse_losses && !options.moves)
-    throw Error(
-        "refuse_losses needs the comparison of a save with moves; set ProjectOptions::moves too");
   // The lock creates the folder, which must not happen for a project that cannot be saved.
   std::optional<FolderLock> lock;
   if (system::type_of(folder) != system::FileType::missing) lock.emplace(folder, options.dry_run);
-  auto reader = std::make_shared<FolderReader>(folder);
+  const auto reader = std::make_shared<FolderReader>(folder);
   Assembly assembly(project.roots(), project.modules(), Access::own_files(project),
-                    options.write.target, reader, !Access::own_files(project).saved_in.empty());
+                    options.write.target, reader);
   if (!lock) require_own_states(assembly.backends(), folder);
   assembly.reject_mistakes(options.write.schemas);
   FileContents files = assembly.render(options.write, options.source_map);
   if (!lock) {
     lock.emplace(folder, options.dry_run);
-    reader = std::make_shared<FolderReader>(folder);
+    // Another save may have come first.
+    if (system::type_of(reader->path_of(manifest_file)) != system::FileType::missing) {
+      lock.reset();
+      return save_project(project, folder, options, command);
+    }
   }
   require_merged_manifest(reader, assembly, files, command);
   const SavedFolder saved(reader, files, assembly, version_of_new_moves(options));
-  if (options.refuse_losses || saved.is_laid_over()) {
-    if (const auto whole = with_departed_folders(project, assembly, files, saved)) {
-      lock.reset();
-      return save_project(*whole, folder, options, command);
-    }
+  if (const auto whole = with_departed_folders(project, assembly, files, saved)) {
+    lock.reset();
+    return save_project(*whole, folder, options, command);
   }
 
   const NextVersion next = next_version(assembly, std::move(files), saved, options);
@@ -98,9 +95,11 @@ TFPP_INLINE SaveOutcome save_project(const Project& project, const std::string& 
   SaveReport report = report_of(update, next.findings, saved, options.dry_run);
   report.skipped = skipped_states_of(project);
   DeletedFiles::require_known(assembly.handed_back().paths, report.removed, saved);
-  const DeletedFiles deleted(report.removed, next.files, saved, options);
-  const std::string refusal =
-      add_refusals(report, {next.findings.losses, options}, deleted, command);
+  Answers answers(options);
+  const DeletedFiles deleted(report.removed, next.files, next.successors, saved, answers.losses);
+  const Question question(next.findings, deleted, answers);
+  report.unaccepted = question.lines();
+  const std::string refusal = question.empty() ? "" : question.text(next.earlier_objects, command);
   if (options.dry_run) return {std::move(report), refusal};
 
   const std::string start = joined({"cannot save the project in ", text::printable(folder), ": "});
@@ -109,15 +108,34 @@ TFPP_INLINE SaveOutcome save_project(const Project& project, const std::string& 
         joined({start, "someone else wrote or changed ", text::printable(listed(report.edited)),
                 "; move the changes that you want into the program, and save again. To discard the "
                 "others, save with ProjectOptions::overwrite_edits, which keeps all moves\n",
-                update.edits()});
+                update.edits(), deleted.advice()});
     message.pop_back();
-    throw NeedsOverwrite(message + deleted.advice());
+    throw NeedsOverwrite(message);
   }
   if (!report.unaccepted.empty()) throw Error(start + refusal);
   report.discarded = update.edits();
   warn_of_unstaged_moves(report, saved);
-  update.commit(history_to_commit(next, saved, report), report);
+  update.commit(next.history, next.keeps_history, report);
   return {std::move(report)};
+}
+
+/// Adds the arguments of a generator to `options`. Returns false if one is not valid.
+inline bool read_arguments(const std::vector<std::string>& arguments, ProjectOptions& options) {
+  for (auto at = arguments.begin(); at != arguments.end();) {
+    const std::string& flag = *at++;
+    const auto end = std::find_if(at, arguments.end(),
+                                  [](const std::string& one) { return one.starts_with('-'); });
+    if (flag == "--overwrite-edits") {
+      options.overwrite_edits = true;
+      continue;
+    }
+    if (flag != "--accept-moves" && flag != "--accept-losses") return false;
+    std::vector<std::string>& list =
+        flag == "--accept-moves" ? options.accepted_moves : options.accepted_losses;
+    if (at == end) list.emplace_back("*");
+    list.insert(list.end(), std::exchange(at, end), end);
+  }
+  return true;
 }
 
 }  // namespace detail
@@ -132,19 +150,17 @@ TFPP_INLINE int save_as_command(const Project& project, ProjectOptions options, 
   const auto print = [](std::FILE* stream, const std::string& text, int status) {
     return std::fputs(text.c_str(), stream) < 0 || std::fflush(stream) != 0 ? 1 : status;
   };
-  const std::string command = detail::shell_word(argc > 0 ? argv[0] : "generate");
+  std::string command = detail::shell_word(argc > 0 ? argv[0] : "generate");
   constexpr std::string_view flag = "--overwrite-edits";
-  for (int i = 1; i < argc; ++i) {
-    const std::string_view argument = argv[i];
-    if (argument == flag) {
-      options.overwrite_edits = true;
-    } else if (argument == "--allow-deletions") {
-      options.refuse_deletions = false;
-    } else {
-      return print(stderr,
-                   detail::joined({"usage: ", command, " [", flag, "] [--allow-deletions]\n"}), 2);
-    }
+  const std::vector<std::string> arguments(argv + (argc > 0 ? 1 : 0), argv + argc);
+  if (!detail::read_arguments(arguments, options)) {
+    return print(stderr,
+                 detail::joined({"usage: ", command,
+                                 " [--accept-moves [PATTERN...]] [--accept-losses [PATTERN...]] [",
+                                 flag, "]\n"}),
+                 2);
   }
+  for (const std::string& argument : arguments) command += ' ' + detail::shell_word(argument);
   try {
     const std::string& folder = detail::Access::own_files(project).saved_in;
     if (folder.empty())

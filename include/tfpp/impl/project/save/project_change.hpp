@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/project/save/exchanged_blocks.hpp>
 #include <tfpp/impl/project/save/project_version.hpp>
+#include <tfpp/impl/project/save/unchanged_blocks.hpp>
 
 #include <algorithm>
 #include <list>
@@ -24,12 +25,12 @@ class ProjectChange {
                 const FileContents& next, PreviewContext context)
       : context_(std::move(context)),
         earlier_(context_.saved.is_mixed() ? next : context_.saved.files(next)),
-        before_(context_, earlier_, amendments(earlier_, next, assembly)),
-        after_(context_, context_.saved.with_kept_line_ends(next),
-               emptied_modules(assembly, next)) {
+        before_(context_, earlier_),
+        after_(context_, next, emptied_modules(assembly, next)) {
     const SavedFolder& saved = context_.saved;
     for (const std::string& root : assembly.order()) after_.files().create(root);
     for (const std::string& root : assembly.order()) after_.files().load(root);
+    amend(before_, earlier_, next, assembly);
     const std::set<std::string> hand_written = roots_among(others, assembly, saved.manifest());
     for (ProjectVersion* version : {&before_, &after_}) {
       version->set_hand_written(hand_written);
@@ -42,19 +43,16 @@ class ProjectChange {
       FileContents files = saved.side_of_merge(side);
       if (files.empty()) break;
       files.insert(earlier_.begin(), earlier_.end());
-      sides_.emplace_back(context_, files, amendments(files, next, assembly)).add_roots_of(before_);
+      amend(sides_.emplace_back(context_, files), files, next, assembly);
+      sides_.back().add_roots_of(before_);
     }
-    changes_files_ = !sides_.empty() || std::ranges::any_of(next, [&](const auto& file) {
-      const auto same = earlier_.find(file.first);
-      return same == earlier_.end() || same->second.text != file.second.text;
-    }) || std::ranges::any_of(earlier_, [&](const auto& file) {
-      return !next.contains(file.first) && !file.first.ends_with(moved_file);
-    });
+    note_changes(earlier_, next);
+    note_changes(next, earlier_);
+    changes_files_ = saved.is_changed_by(next, earlier_);
     rewrites_configuration_ = std::ranges::any_of(earlier_, [&](const auto& file) {
       const auto same = next.find(file.first);
       return FileName(file.first).is_configuration() && !file.first.ends_with(moved_file) &&
-             (same == next.end() || with_line_ends(same->second.text.str(), "\n") !=
-                                        with_line_ends(file.second.text.str(), "\n"));
+             (same == next.end() || same->second.text != file.second.text);
     });
   }
 
@@ -65,6 +63,27 @@ class ProjectChange {
   [[nodiscard]] std::list<ProjectVersion>& sides() noexcept { return sides_; }
   /// Returns whether the save changes any file but a `moved.tf.json`.
   [[nodiscard]] bool changes_files() const noexcept { return changes_files_; }
+  /// Makes the comparisons of a root skip its `UnchangedBlocks`.
+  /// @param named The addresses that recorded moves name.
+  void leave_out_unchanged(const std::string& root, std::set<std::string> named) {
+    const LoadedDirectory& last = before_.files().load(root);
+    const LoadedDirectory& next = after_.files().load(root);
+    if (!last || !next) return;
+    const UnchangedBlocks blocks(
+        last.partial(), next.partial(),
+        {changes_other_files_, changed_roots_.size() > changed_roots_.count(root)},
+        std::move(named));
+    before_.leave_out(root, blocks.in_before());
+    after_.leave_out(root, blocks.in_after());
+    compared_[root] = blocks.compared();
+  }
+
+  /// Returns the blocks of a root that are compared, or null if none is left out.
+  [[nodiscard]] const std::set<std::string>* compared_in(const std::string& root) const {
+    const auto found = compared_.find(root);
+    return found == compared_.end() ? nullptr : &found->second;
+  }
+
   /// Returns the generated files of the earlier version.
   [[nodiscard]] const FileContents& earlier_files() const noexcept { return earlier_; }
   /// Returns whether the save changes or removes a configuration file.
@@ -76,10 +95,26 @@ class ProjectChange {
   }
 
  private:
-  [[nodiscard]] FileContents amendments(const FileContents& earlier, const FileContents& next,
-                                        const Assembly& assembly) const {
-    if (!context_.saved.is_laid_over()) return {};
-    return ExchangedBlocks::amendments(earlier, next, context_.saved, assembly.modules());
+  void note_changes(const FileContents& own, const FileContents& other) {
+    for (const auto& [path, content] : own) {
+      const auto same = other.find(path);
+      if ((same != other.end() && same->second.text == content.text) ||
+          path.ends_with(source_map_suffix))
+        continue;
+      const std::string folder = folder_of(path);
+      if (!FileName(path).is_configuration() || !after_.roots().contains(folder) ||
+          after_.files().is_called(folder)) {
+        changes_other_files_ = true;
+      } else if (!path.ends_with(moved_file)) {
+        changed_roots_.insert(folder);
+      }
+    }
+  }
+
+  void amend(ProjectVersion& version, const FileContents& earlier, const FileContents& next,
+             const Assembly& assembly) {
+    version.files().amend(ExchangedBlocks::amendments(
+        {earlier, version.files()}, {next, after_.files()}, context_.saved, assembly.modules()));
   }
 
   /// Returns an empty file for each module that loses one. Without any file, the module would count
@@ -136,6 +171,10 @@ class ProjectChange {
   ProjectVersion after_;
   std::list<ProjectVersion> sides_{};
   bool changes_files_ = false;
+  /// The roots whose configurations change, and whether any other file does.
+  std::set<std::string> changed_roots_{};
+  bool changes_other_files_ = false;
+  ByRoot<std::set<std::string>> compared_{};
   std::map<std::string, std::string> damaged_{};
   bool rewrites_configuration_ = false;
 };

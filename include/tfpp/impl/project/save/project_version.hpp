@@ -15,6 +15,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace tfpp::detail {
 
@@ -81,8 +82,8 @@ class ProjectVersion {
     outputs_.add_root(path, /*is_generated=*/true);
   }
 
-  /// Works out which folders were roots before `next`. The manifest knows only those of a save with
-  /// moves.
+  /// Works out which folders were roots before `next`. A manifest of an earlier release may not
+  /// say.
   void add_roots_before(ProjectVersion& next) {
     for (const std::string& path : files_.folders()) files_.load(path);
     for (const auto& [path, state] : next.roots_) {
@@ -113,11 +114,6 @@ class ProjectVersion {
   [[nodiscard]] bool was_used_by_hand(const std::string& path) {
     return !files_.folders().contains(path) &&
            (saved_.has(path_in(path, dependency_lock_file)) || has_configuration(path));
-  }
-
-  /// Returns whether a project that is laid over its folder joins the hand-written files of a root.
-  [[nodiscard]] bool is_joined(const std::string& path) {
-    return saved_.is_laid_over() && has_configuration(path);
   }
 
   [[nodiscard]] bool has_configuration(const std::string& path) {
@@ -154,7 +150,16 @@ class ProjectVersion {
     return out;
   }
 
+  /// Sets `RootVersion::left_out` for a root.
+  void leave_out(const std::string& path, std::vector<bool> blocks) {
+    left_out_[path] = std::move(blocks);
+  }
+
   [[nodiscard]] RootVersion root(const std::string& path) {
+    const auto left_out = left_out_.find(path);
+    std::shared_ptr<const CheckedModule>& module = modules_[path];
+    if (module == nullptr && files_.load(path))
+      module = std::make_shared<const CheckedModule>(checked_module(files_.load(path), target_));
     return {
         .directory = &files_.load(path),
         .target = target_,
@@ -172,6 +177,8 @@ class ProjectVersion {
             [this, path](std::string_view state, std::string_view name) {
               return outputs_.described(path, state, name);
             },
+        .left_out = left_out == left_out_.end() ? nullptr : &left_out->second,
+        .module = module,
         .index = index_};
   }
 
@@ -250,6 +257,8 @@ class ProjectVersion {
   std::map<std::string, State> roots_{};
   std::set<std::string> hand_written_{};
   std::set<std::string> partial_backends_{};
+  std::map<std::string, std::vector<bool>> left_out_{};
+  std::map<std::string, std::shared_ptr<const CheckedModule>> modules_{};
   /// The roots that only the other version has, or that an earlier one had.
   std::set<std::string> others_{};
   RootOutputs outputs_{[this](const std::string& path) { return root(path); }};

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/project/refactor/likely_renames.hpp>
-#include <tfpp/impl/project/save/accepted_losses.hpp>
+#include <tfpp/impl/project/save/history.hpp>
 #include <tfpp/impl/project/save/move_advice.hpp>
 
 #include <cstddef>
@@ -59,6 +59,7 @@ class RenameAdvice {
     Loss out{object.address, object.reason};
     const LikelyRename* const rename = find(object.address);
     if (rename == nullptr) return out;
+    if (!rename->to.empty()) out.exact_address = rename->from;
     if (const auto own = scopes_of(*rename); own && scopes_.contains(own->first)) {
       out.scope_advice = joined({"; if its scope was renamed, add project.move_scope(\"",
                                  own->first, "\", \"", own->second, "\")"});

@@ -15,7 +15,7 @@ struct SaveOutcome {
 };
 
 /// Does what `Project::save` does.
-/// @param command The generator that the messages tell the user to run, if there is one.
+/// @param command The command line that the messages tell the user to run again, if there is one.
 SaveOutcome save_project(const Project& project, const std::string& folder,
                          const ProjectOptions& options, const std::string& command = {});
 

@@ -33,7 +33,7 @@ namespace tfpp::detail {
 /// for a file that did not exist.
 class SavedFolder {
  public:
-  /// @param reader Must not have read anything before the folder was locked.
+  /// @param reader That of `assembly`. The manifest must not have changed since it was read.
   /// @param next What the save would write. It says which files are the source of a `copy`.
   /// @param version For the moves that someone has added to a `moved.tf.json` by hand.
   /// @throws Error if the manifest or the journal is damaged, or `next` would change such a source.
@@ -41,11 +41,10 @@ class SavedFolder {
               unsigned version)
       : reader_(std::move(reader)),
         next_(std::move(next)),
-        is_laid_over_(assembly.hand_written() != nullptr) {
+        manifest_(assembly.hand_written()->manifest()) {
     FolderBoundary boundary(folder());
     for (const std::string_view name : {manifest_file, journal_file})
       boundary.claim(std::string(name));
-    if (has_manifest()) manifest_ = Manifest::parse(manifest_text(), path_of(manifest_file));
     if (manifest_.is_pending) {
       undo_interrupted_save();
     } else {
@@ -61,7 +60,6 @@ class SavedFolder {
 
   [[nodiscard]] const std::string& folder() const noexcept { return reader_->folder(); }
   [[nodiscard]] FolderReader& reader() const noexcept { return *reader_; }
-  [[nodiscard]] bool is_laid_over() const noexcept { return is_laid_over_; }
   [[nodiscard]] std::string path_of(std::string_view name) const { return reader_->path_of(name); }
   [[nodiscard]] bool has(std::string_view name) const {
     return system::type_of(path_of(name)) != system::FileType::missing;
@@ -94,6 +92,17 @@ class SavedFolder {
     }
     return *has_foreign_files_;
   }
+  /// Returns whether a save of `next` changes any file but a `moved.tf.json`, or finishes a merge.
+  /// @param earlier The result of `files(next)`.
+  [[nodiscard]] bool is_changed_by(const FileContents& next, const FileContents& earlier) const {
+    return !side_of_merge('<').empty() || std::ranges::any_of(next, [&](const auto& file) {
+      const auto same = earlier.find(file.first);
+      return same == earlier.end() || same->second.text != file.second.text;
+    }) || std::ranges::any_of(earlier, [&](const auto& file) {
+      return !next.contains(file.first) && !file.first.ends_with(moved_file);
+    });
+  }
+
   [[nodiscard]] bool has_local_state_in(const std::string& path) const {
     return has_local_state(path_of(path));
   }
@@ -112,9 +121,6 @@ class SavedFolder {
   /// then has the moves of that save, and the files are of no single version.
   [[nodiscard]] bool is_mixed() const noexcept { return manifest_.is_pending && former_.empty(); }
 
-  /// Returns the keys of the moves that an interrupted save was adding.
-  [[nodiscard]] const std::set<std::string>& draft_moves() const noexcept { return draft_moves_; }
-
   /// Returns whether the last save stopped between its commit and its end. A journal from before
   /// any change has the current manifest.
   [[nodiscard]] bool has_lost_report() const {
@@ -130,7 +136,7 @@ class SavedFolder {
     FileContents out;
     for (const auto& [path, fingerprints] : manifest_.files) {
       if (std::optional<FileText> found = committed_text(path)) {
-        if (is_laid_over_) committed_.restore_generated(path, *found);
+        committed_.restore_generated(path, *found);
         // A conflict is no version that anyone has applied; see `side_of_merge`.
         if (!FileName(path).is_configuration() || committed_.accepts(path, found->digest())) {
           out[path].text = *found;
@@ -153,7 +159,8 @@ class SavedFolder {
     FileContents out;
     for (const auto& [path, fingerprints] : manifest_.files) {
       const std::optional<FileText>& found = committed_text(path);
-      if (found && FileName(path).suffixes != nullptr && has_conflict(found->str()))
+      if (found && FileName(path).suffixes != nullptr &&
+          !committed_.accepts(path, found->digest()) && has_conflict(found->str()))
         out[path].text = side_of(path, found->str(), side);
     }
     return out;
@@ -164,18 +171,6 @@ class SavedFolder {
     const std::string lines = side_of_conflict(conflict, side);
     return FileName(path).suffixes == nullptr ? FileText(lines)
                                               : without_repeated_blocks(path, lines);
-  }
-
-  /// Returns `next` as a save leaves it: a file that differs only in its line ends stays. A project
-  /// that is laid over its folder compares both versions with the line ends that it wrote.
-  [[nodiscard]] FileContents with_kept_line_ends(FileContents next) const {
-    for (auto& [path, content] : next) {
-      if (is_laid_over_ || !manifest_.accepts(path, content.text.digest())) continue;
-      std::optional<FileText> restored = text(path);
-      if (restored && manifest_.restore_generated(path, *restored) && *restored == content.text)
-        content.text = text(path).value_or(FileText());
-    }
-    return next;
   }
 
   /// Returns `root` with the configuration files that the user keeps in its folder.
@@ -328,8 +323,6 @@ class SavedFolder {
     if (is_mixed()) return;
     if (const std::optional<FileText>& last = former_[std::string(manifest_file)])
       committed_ = Manifest::parse(last->str(), path_of(journal_file));
-    for (const RecordedMove& move : manifest_.history.moves) draft_moves_.insert(move.key());
-    for (const RecordedMove& move : committed_.history.moves) draft_moves_.erase(move.key());
     manifest_.history = committed_.history;
   }
 
@@ -386,13 +379,11 @@ class SavedFolder {
 
   std::shared_ptr<FolderReader> reader_;
   FileContents next_;
-  bool is_laid_over_;
   mutable std::optional<bool> has_foreign_files_{};
-  Manifest manifest_{};
+  Manifest manifest_;
   /// Has the files of the last complete save.
   Manifest committed_{};
   std::map<std::string, std::optional<FileText>> former_{};
-  std::set<std::string> draft_moves_{};
   std::set<std::string> spared_{};
   std::vector<std::string> handed_back_{};
   std::string copied_output_{};

@@ -45,8 +45,9 @@ class StateSuccession {
       for (const StateDigest& digest : state.digests)
         if (const auto same = gone.find(digest.location); same != gone.end())
           taken_over_.push_back(same->second);
-      if (!before.is_joined(root) && (taken_over_.size() != count ||
-                                      (!record.contains(root) && before.was_used_by_hand(root))))
+      if (!before.has_configuration(root) &&
+          (taken_over_.size() != count ||
+           (!record.contains(root) && before.was_used_by_hand(root))))
         adopted_.insert(root);
       for (const auto& [file, place] : state.places)
         if (adopted_.contains(former_[root]) || !had(former_[root], place))
@@ -66,8 +67,14 @@ class StateSuccession {
 
   /// Returns the states that are left behind, or that pass to a root which was compared with
   /// another.
-  [[nodiscard]] ByRoot<MoveSuggestions> doubts() const {
-    ByRoot<MoveSuggestions> found;
+  [[nodiscard]] SaveFindings doubts() const {
+    SaveFindings out;
+    ByRoot<MoveSuggestions>& found = out.moves;
+    const auto ask = [&](const std::string& root) {
+      const MoveWarning& last = found[root].unknown.back();
+      out.losses[root].push_back(
+          {std::string(state_address), joined({last.address, ": ", last.reason})});
+    };
     // By state: where the roots that use it keep their other workspaces.
     std::map<std::string, std::set<std::string>> in_use;
     std::map<std::string, const StatePlaces*> heirs;
@@ -81,6 +88,7 @@ class StateSuccession {
         found[root].unknown.push_back(
             {"the state of " + other,
              joined({root, " uses it now, but was compared with ", former, "; read the plan"})});
+        ask(root);
       }
     }
     for (const auto& [root, place] : new_places_) {
@@ -103,9 +111,14 @@ class StateSuccession {
              (place.workspaces == earlier.unused_workspaces && !may_use_workspaces(root))))
           continue;
         found[root].unknown.push_back(left_behind(root, file, is_kept));
+        // Whoever has edited a backend by hand has decided already.
+        const StatePlace* const today = find(earlier_version_.roots().at(root).places, file);
+        if (!after_.contains(root) ||
+            (today != nullptr && today->key == place.key && today->workspaces == place.workspaces))
+          ask(root);
       }
     }
-    return found;
+    return out;
   }
 
  private:
@@ -246,7 +259,8 @@ class StateSuccession {
 
   /// The local states of other workspaces may be in another checkout.
   [[nodiscard]] bool may_use_workspaces(const std::string& root) const {
-    const RootVersion version = earlier_version_.root(root);
+    RootVersion version = earlier_version_.root(root);
+    version.left_out = nullptr;
     return !*version.directory || Inventory(version).reads_workspace();
   }
 

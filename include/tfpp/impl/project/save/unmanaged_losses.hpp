@@ -28,10 +28,13 @@ class UnmanagedLosses {
           lacks_earlier_ || (!change.earlier_files().contains(path) && may_be_deleted(path));
   }
 
-  /// Returns the objects that a root loses, and that the program generated.
+  /// Returns what a root may lose.
   std::vector<Loss> losses_of(const std::string& root) {
     std::vector<Loss> out;
     if (!change_.changes_files() || is_new(root) || !after_.files().load(root)) return out;
+    if (changes_state(root))
+      out.push_back({std::string(state_address),
+                     "its backend settings have changed, so its state may be left behind"});
     std::vector<ProjectVersion*> versions{&before_};
     for (ProjectVersion& side : change_.sides()) versions.push_back(&side);
     std::set<std::string> said;
@@ -40,16 +43,13 @@ class UnmanagedLosses {
       const LostObjects objects(
           version->root(root), after_.root(root), {},
           version == &before_ ? PossibleLosses::State::single : PossibleLosses::State::merged);
-      for (const MoveWarning& object : objects.found.lost) {
-        const std::optional<InstanceAddress> block =
-            InstanceAddress::parse(block_address_of(object.address));
-        if (!block || version->generated_steps(root, *block) == 0 ||
-            !said.insert(object.address).second)
-          continue;
+      for (const MoveWarning& object : objects.at_risk) {
+        if (!said.insert(object.address).second) continue;
+        Loss& loss = out.emplace_back(Loss{object.address, object.reason});
         const auto rename = objects.renames.find(object.address);
-        out.push_back({object.address, object.reason + (rename == objects.renames.end()
-                                                            ? ""
-                                                            : advice_for(root, rename->second))});
+        if (rename == objects.renames.end()) continue;
+        loss.reason += advice_for(root, rename->second);
+        if (!rename->second.to.empty()) loss.exact_address = rename->second.from;
       }
     }
     return out;
@@ -58,13 +58,7 @@ class UnmanagedLosses {
   /// Says what the save may cost a root, or returns nothing.
   std::string harm_to(const std::string& root) {
     if (!change_.changes_files() || is_new(root)) return {};
-    const ProjectVersion::State earlier = before_.state_of(root);
-    const ProjectVersion::State now = after_.state_of(root);
-    if (!changed_outside_file(earlier.digests, now).empty()) return "its state";
-    for (const auto& [file, place] : earlier.places) {
-      const auto heir = now.places.find(file);
-      if (heir == now.places.end() || heir->second.key != place.key) return "its state";
-    }
+    if (changes_state(root)) return "its state";
     const RootVersion last = before_.root(root);
     const RootVersion next = after_.root(root);
     if (!*next.directory) return {};
@@ -77,6 +71,16 @@ class UnmanagedLosses {
   }
 
  private:
+  bool changes_state(const std::string& root) {
+    const ProjectVersion::State earlier = before_.state_of(root);
+    const ProjectVersion::State now = after_.state_of(root);
+    return !changed_outside_file(earlier.digests, now).empty() ||
+           std::ranges::any_of(earlier.places, [&](const auto& one) {
+             const auto heir = now.places.find(one.first);
+             return heir == now.places.end() || heir->second.key != one.second.key;
+           });
+  }
+
   std::string advice_for(const std::string& root, const LikelyRename& rename) {
     const std::optional<MoveInModule> move = MoveInModule::parse(rename.from, rename.to, root);
     if (!move) return advice_to_move(rename.from, "");

@@ -51,22 +51,19 @@ class UnmanagedRoots {
         next_(next),
         saved_(saved),
         target_(options.write.target),
-        follows_edits_(options.moves || saved.history().follows_edits),
-        refuses_losses_(options.refuse_losses),
         generated_(assembly.order().begin(), assembly.order().end()) {
     for (const RootBackend& backend : roots.backends())
       all_states_.add_root(backend, /*is_own=*/true);
     for (const auto& [path, content] : next)
       if (is_backend_file(path)) all_states_.add_file(path, content.text.str());
-    find_other_folders(saved.is_laid_over() ? covered_roots() : read_own_files());
+    find_other_folders(covered_roots());
     try {
       if (!others_.empty()) compare();
     } catch (const Error& error) {
       warn(joined({"the hand-written roots cannot be compared: ", error.what()}));
     }
-    if (refuses_losses_ && saved.is_laid_over()) protect_uncalled_modules();
+    protect_uncalled_modules();
     warn_of_departures();
-    if (!options.moves) warn_of_local_states();
     const std::vector<std::string> shared = all_states_.warnings();
     for (const std::string& path : all_states_.unread())
       if (!is_in_any(path, hidden_)) warn_of_unread(path);
@@ -78,13 +75,12 @@ class UnmanagedRoots {
   /// The next `History::hand_written`, and the warnings.
   [[nodiscard]] const Recorded<ByRoot<StateDigests>>& result() const noexcept { return out_; }
 
-  /// Returns both versions of the folder. Most saves need neither, so they are made on demand.
+  /// Returns both versions of the folder. A save that changes nothing may need neither.
   ProjectChange& change() {
     if (change_) return *change_;
     PreviewContext context{saved_, target_, hidden_};
     for (const auto& [path, content] : next_)
-      if (saved_.is_laid_over() && FileName(path).is_configuration())
-        context.joined.insert(folder_of(path));
+      if (FileName(path).is_configuration()) context.joined.insert(folder_of(path));
     return change_.emplace(assembly_, others_, next_, std::move(context));
   }
 
@@ -100,27 +96,6 @@ class UnmanagedRoots {
                  ", or move it out of the directory"}));
   }
 
-  /// Returns the folders with hand-written configuration files that no `copy` reads.
-  std::set<std::string> read_own_files() {
-    std::set<std::string> sources;
-    for (const auto& [path, content] : next_) sources.insert(content.source);
-    std::set<std::string> found;
-    for (const std::string& path : saved_.reader().terraform_files()) {
-      if (saved_.manifest().files.contains(path) ||
-          sources.contains(PathText(real_path(filesystem_path(saved_.path_of(path))))))
-        continue;
-      const std::optional<std::string> text = text_of(path);
-      if (!text) warn_of_unread(path);
-      if (FileName(path).is_configuration()) {
-        (text ? found : unread_).insert(folder_of(path));
-      } else {
-        all_states_.add_file(path, text.value_or(""));
-      }
-    }
-    std::erase_if(found, [&](const std::string& folder) { return unread_.contains(folder); });
-    return found;
-  }
-
   /// Returns nothing if the file cannot be read.
   [[nodiscard]] std::optional<std::string> text_of(const std::string& path) const try {
     return saved_.text(path).value_or(FileText()).str();
@@ -128,7 +103,7 @@ class UnmanagedRoots {
     return std::nullopt;
   }
 
-  /// Returns the hand-written roots of a project that is laid over its folder. Of the other
+  /// Returns the hand-written roots that the project covers. Of the other
   /// folders, it notes only the backends.
   std::set<std::string> covered_roots() {
     const Coverage coverage(assembly_);
@@ -136,6 +111,9 @@ class UnmanagedRoots {
       if (!FileName(path).is_configuration() && !saved_.is_generated(path))
         all_states_.add_file(path, text_of(path).value_or(""));
     const std::set<std::string> covered = assembly_.with_called(coverage.all_roots(assembly_));
+    std::set<std::string> sources;
+    for (const auto& [path, content] : next_)
+      if (FileName(path).is_configuration()) sources.insert(content.source);
     for (const std::string& path : coverage.others) {
       FolderContent& folder = uncovered_.emplace_back(assembly_.with_all_files({path}));
       // Words decide here, because errors in such a folder must change nothing.
@@ -151,7 +129,10 @@ class UnmanagedRoots {
           }))
         hidden_.insert(path);
       std::erase_if(folder.files, [&](const auto& file) {
-        return !mentions({"backend", "cloud", "state_store"}, file);
+        // The source of a copy is no root of its own.
+        const std::string own = saved_.path_of(path_in(path, file.first));
+        return !mentions({"backend", "cloud", "state_store"}, file) ||
+               sources.contains(PathText(real_path(filesystem_path(own))));
       });
       const RootBackend& backend = uncovered_backends_.emplace_back(folder, target_);
       if (backend.block() || saved_.has_local_state_in(path))
@@ -206,24 +187,20 @@ class UnmanagedRoots {
       if (const std::string harm = roots.harm_to(root); !harm.empty())
         warn(joined({kind, root, " may lose ", harm,
                      ", because generated files change; it gets no moves, so read its plan"}));
-      if (refuses_losses_ && (assembly_.has_module(root) || saved_.is_laid_over()))
-        out_.findings.losses[root] = roots.losses_of(root);
+      out_.findings.losses[root] = roots.losses_of(root);
       if (after.files().is_called(root) && !change().before().files().is_called(root) &&
           !saved_.manifest().files.empty() && change().before().state_of(root).is_evident())
         warn(joined({"the root ", root,
                      " is now called as a module, so its caller creates its objects "
                      "again; move them out of its state, or destroy them there"}));
-      if (!saved_.is_laid_over() && was_taken_for_module(root))
-        warn(joined({"the module ", root,
-                     " now has a state or a backend, so it counts as a root; tfpp cannot tell "
-                     "what was edited by hand since the last save, so read its plan"}));
-      if (!saved_.is_laid_over() || after.files().folders().contains(root)) record_states(root);
+      if (after.files().folders().contains(root)) record_states(root);
     }
   }
 
   /// Another tool, such as Terragrunt, or another repository may deploy a module that no root
   /// calls.
   void protect_uncalled_modules() {
+    if (assembly_.modules().empty() || !saved_.is_changed_by(next_, saved_.files(next_))) return;
     UnmanagedLosses modules(change(), next_, saved_);
     std::set<std::string> uncalled = assembly_.modules();
     std::erase_if(uncalled, [&](const std::string& path) {
@@ -234,33 +211,12 @@ class UnmanagedRoots {
         out_.findings.losses[path] = modules.losses_of(path);
   }
 
-  /// Records the states of a root, and warns of those that an edit by hand has replaced.
   void record_states(const std::string& root) {
     const ProjectVersion::State now = change().after().state_of(root);
-    for (const StateDigest& one : std::exchange(out_.record[root], now.digests)) {
-      // A checkout may lack a file of settings.
+    // A checkout may lack a file of settings.
+    for (const StateDigest& one : std::exchange(out_.record[root], now.digests))
       if (std::ranges::count(now.digests, one.file, &StateDigest::file) == 0)
         out_.record[root].insert(one);
-      if (out_.record[root].contains(one) || !follows_edits_ || saved_.is_laid_over() ||
-          !change().after().files().load(root) ||
-          change().before().state_of(root).digests.contains(one))
-        continue;
-      out_.findings.unrecorded.insert("the states of " + root);
-      warn(joined({"the hand-written root ", root, " may lose its state",
-                   one.file.empty() ? "" : " with ", one.file,
-                   ": its backend settings were changed outside a save; move the state, and read "
-                   "the plan"}));
-    }
-  }
-
-  /// Returns whether the last save with moves took this root for a module.
-  bool was_taken_for_module(const std::string& root) {
-    const History& history = saved_.history();
-    FolderPreview& files = change().before().files();
-    return history.follows_edits && !history.blocks.contains(root) &&
-           !history.hand_written.contains(root) &&
-           (files.is_called(root) || files.folders().contains(root)) &&
-           change().before().state_of(root).is_evident();
   }
 
   /// Finds the roots that the project has copied or written as loose files, and now drops or calls.
@@ -275,34 +231,13 @@ class UnmanagedRoots {
     }
   }
 
-  /// A save with moves knows more; see `StateSuccession`.
-  void warn_of_local_states() {
-    std::set<std::string> emptied;
-    for (const auto& [path, fingerprints] : saved_.manifest().files)
-      if (FileName(path).is_configuration()) emptied.insert(folder_of(path));
-    for (const auto& [path, content] : next_)
-      if (FileName(path).is_configuration()) emptied.erase(folder_of(path));
-    for (const std::string& folder : emptied) {
-      if (all_states_.has_root(folder) || saved_.history().hand_written.contains(folder) ||
-          !saved_.has_local_state_in(folder))
-        continue;
-      warn(joined({"the root ", folder,
-                   " is gone, but its local state is left; move it, or destroy its "
-                   "objects with the previous version"}));
-    }
-  }
-
   const Assembly& assembly_;
   const FileContents& next_;
   const SavedFolder& saved_;
   std::optional<Target> target_;
-  bool follows_edits_;
-  bool refuses_losses_;
   std::set<std::string> generated_;
   /// The other folders that may be roots.
   std::set<std::string> others_{};
-  /// The folders with a configuration file that cannot be read.
-  std::set<std::string> unread_{};
   /// The folders that the project does not cover, and those of them whose files no root searches.
   std::list<FolderContent> uncovered_{};
   std::list<RootBackend> uncovered_backends_{};

@@ -15,9 +15,7 @@ tfpp::CheckOptions check_options() {
 tfpp::ProjectOptions save_options() {
   return {.write = {.line_width = 100, .attributes_as_blocks = true},
           .moves = tfpp::MoveHistory{.version = 1},
-          .refuse_losses = true,
-          .accepted_losses = {},
-          .refuse_deletions = true};
+          .accepted_losses = {}};
 }
 
 tfpp::Project folder_with(const tfpp::Document& doc) {

@@ -14,7 +14,7 @@ Resource alarm(std::string_view name) {
   return Resource("terraform_data", name).set("input", resource("aws_sqs_queue", "jobs").attr("name"));
 }
 
-const ProjectOptions options{.moves = MoveHistory{}, .refuse_losses = true};
+const ProjectOptions options{.moves = MoveHistory{}};
 
 int main() {
   std::filesystem::create_directories("infra/prod");

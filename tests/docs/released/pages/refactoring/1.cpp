@@ -22,11 +22,11 @@ const MoveSuggestions found = suggest_moves(before, after);
 after.add(found.blocks());
 std::cout << found;
 } else if (std::getenv("BLOCK_5")) {
-const ProjectOptions options{.moves = MoveHistory{.version = 4}};
+const ProjectOptions options{.moves = MoveHistory{.version = 4}, .accepted_moves = {"prod:aws_s3_bucket.old"}};
 Project().add(Root("prod").add(bucket("old", "acme-logs"))).save("out", options);
 std::cout << Project().add(Root("prod").add(bucket("logs", "acme-logs"))).save("out", options);
 } else if (std::getenv("BLOCK_7")) {
-const ProjectOptions options{.moves = MoveHistory{}, .refuse_losses = true};
+const ProjectOptions options{.moves = MoveHistory{}};
 Project().add(Root("prod").add(bucket("old", "acme-logs"))).save("out", options);
 try {
   const auto changed = bucket("logs", "acme-logs").set("force_destroy", true);

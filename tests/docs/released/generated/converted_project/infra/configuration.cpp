@@ -17,10 +17,8 @@ tfpp::CheckOptions check_options() {
 tfpp::ProjectOptions save_options() {
   return {.write = {.line_width = 100, .attributes_as_blocks = true},
           .moves = tfpp::MoveHistory{.version = 1},
-          .refuse_losses = true,
           .accepted_losses = {},
-          .keep_layout = true,
-          .refuse_deletions = true};
+          .keep_layout = true};
 }
 
 using tfpp::Document, tfpp::LocalModule, tfpp::Root;

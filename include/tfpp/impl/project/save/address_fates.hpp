@@ -1,18 +1,19 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/project/report.hpp>
 #include <tfpp/impl/project/refactor/move_finder.hpp>
-#include <tfpp/impl/project/save/accepted_losses.hpp>
 #include <tfpp/impl/project/save/history.hpp>
 #include <tfpp/impl/project/save/rename_advice.hpp>
 
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
-/// Remembers the objects that were renamed and changed at once, and so got no move.
+/// Says where the recorded moves take an object.
 namespace tfpp::detail {
 
 /// @throws Error if a move is not valid.
@@ -81,57 +82,11 @@ class AddressFates {
 /// Returns the version for a new move. Below `drop_before`, the next save would drop the move
 /// before any state has applied it.
 inline unsigned version_of_new_moves(const ProjectOptions& options) {
-  const MoveHistory history = options.moves.value_or(MoveHistory());
-  return (std::max)(history.version, history.drop_before);
+  return (std::max)(options.moves.version, options.moves.drop_before);
 }
 
-/// The objects that the roots of a project lose in a save.
-struct LossRecord {
-  const ProjectOptions& options;
-  /// See `History::missing_moves`.
-  std::vector<RecordedMove> missing_moves{};
-  /// See `SaveFindings::losses`.
-  ByRoot<std::vector<Loss>> by_root{};
-
-  /// Adds the `Moved` line to each loss that looks like a rename, and repeats those of earlier
-  /// saves.
-  /// @param former The path of `root` before this save.
-  /// @param moves All statements of `after`, with the recorded ones.
-  void update(const std::string& root, const std::string& former, const Inventory& after,
-              std::vector<MoveStatement> moves, const RenameAdvice& renames,
-              MoveSuggestions& news) {
-    std::vector<Loss>& losses = by_root[root];
-    if (news.lost.empty() && missing_moves.empty() && losses.empty()) return;
-    const AddressFates fates(after, std::move(moves));
-    std::erase_if(missing_moves, [&](const RecordedMove& move) {
-      return move.root == former &&
-             (move.version < version_of_new_moves(options) || fates.is_kept(move.from) ||
-              fates.is_removed(move.from) || accepts_loss(options, root, move.from));
-    });
-    std::vector<MoveWarning> earlier;
-    for (RecordedMove& move : missing_moves) {
-      if (move.root != former) continue;
-      move.root = root;
-      const LikelyRename* const further = renames.find(move.to);
-      move.to = further != nullptr ? further->to : fates.destination_of(move.to);
-      earlier.push_back(
-          {move.from,
-           joined({"an earlier save dropped its address", renames.for_move(move.from, move.to),
-                   ", and otherwise list it in accepted_losses or raise the version"})});
-    }
-    for (Loss& object : losses) object = renames.loss_of(object.warning());
-    for (MoveWarning& object : news.lost) {
-      object = losses.emplace_back(renames.loss_of(object)).warning();
-      if (const LikelyRename* const rename = renames.find(object.address))
-        missing_moves.push_back(
-            {{rename->from, rename->to, "same type"}, root, version_of_new_moves(options)});
-    }
-    for (const MoveWarning& object : earlier) {
-      news.lost.push_back(object);
-      losses.push_back({object.address, object.reason});
-    }
-    std::erase_if(losses, [&](const Loss& object) { return fates.is_removed(object.address); });
-  }
-};
+/// Continues the reason for a loss that a merge has brought.
+inline constexpr std::string_view accept_again =
+    "; a loss that the other branch accepted must be accepted for this save too";
 
 }  // namespace tfpp::detail

@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/api/project/report.hpp>
+#include <tfpp/impl/base/glob.hpp>
+#include <tfpp/impl/language/syntax/address/address_pattern.hpp>
+#include <tfpp/impl/project/paths.hpp>
+#include <tfpp/impl/project/save/history.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+/// Reads `ProjectOptions::accepted_moves` and `accepted_losses`.
+namespace tfpp::detail {
+
+/// An entry of either list, such as `prod:module.tenant`, `*.quota_*`, `prod` or `prod/a.tfvars`.
+class AcceptedEntry {
+ public:
+  explicit AcceptedEntry(const std::string& given)
+      : given_(given),
+        start_(start_of_address(given)),
+        address_(InstanceAddress::parse(std::string_view(given).substr(start_))),
+        pattern_(with_literal_keys(std::string_view(given).substr(start_))) {}
+
+  [[nodiscard]] const std::string& given() const noexcept { return given_; }
+  /// Returns the address that it names, unless it has wildcards or is no address.
+  [[nodiscard]] const std::optional<InstanceAddress>& address() const noexcept { return address_; }
+
+  [[nodiscard]] bool applies_to(const std::string& root) const {
+    return start_ == 0 || matches_glob(std::string_view(given_).substr(0, start_ - 1), root);
+  }
+
+  /// @param address That of an object or a block, `state_address`, or nothing for the root itself.
+  [[nodiscard]] bool covers(const std::string& root, const std::string& address) const {
+    if (names_folder(root)) return true;
+    if (!applies_to(root)) return false;
+    const std::string_view rest = std::string_view(given_).substr(start_);
+    if (rest == "*" || (rest == address && !rest.empty())) return true;
+    if (address.find('.') == std::string::npos) return false;
+    const std::string named = without_open_keys(address);
+    const std::optional<InstanceAddress> parsed = InstanceAddress::parse(named);
+    const std::string_view last = parsed ? std::string_view(parsed->steps.back().name) : named;
+    return pattern_.selects(named, last.substr(0, last.rfind('.')));
+  }
+
+  [[nodiscard]] bool covers_file(const std::string& path) const {
+    for (std::string folder = folder_of(path); folder != "."; folder = folder_of(folder))
+      if (names_folder(folder)) return true;
+    const std::string_view rest = std::string_view(given_).substr(start_);
+    const std::string_view name = std::string_view(path).substr(path.rfind('/') + 1);
+    // A pattern for addresses must not match a file by chance.
+    if (rest != "*" && FileName(rest).suffixes == nullptr && rest.find('/') == std::string::npos)
+      return names_folder(folder_of(path));
+    return matches_glob(given_, path) ||
+           (start_ != 0 && applies_to(folder_of(path)) && matches_glob(rest, name));
+  }
+
+ private:
+  static std::size_t start_of_address(std::string_view entry) {
+    const std::size_t colon = entry.find_first_of(":[");
+    return colon != std::string_view::npos && entry[colon] == ':' ? colon + 1 : 0;
+  }
+
+  static std::string with_literal_keys(std::string_view pattern) {
+    std::string out;
+    bool is_quoted = false;
+    for (std::size_t i = 0; i < pattern.size(); ++i) {
+      const char c = pattern[i];
+      if (is_quoted && (c == '*' || c == '?')) out += '\\';
+      out += c;
+      if (c == '\\' && i + 1 < pattern.size()) out += pattern[++i];
+      if (c == '"') is_quoted = !is_quoted;
+    }
+    return out;
+  }
+
+  /// An entry without a key covers an object whose key only a deployment knows.
+  static std::string without_open_keys(const std::string& address) {
+    std::string out;
+    bool is_quoted = false;
+    for (std::size_t i = 0; i < address.size(); ++i) {
+      if (!is_quoted && address.compare(i, 3, "[*]") == 0) {
+        i += 2;
+        continue;
+      }
+      const char c = address[i];
+      out += c;
+      if (c == '\\' && i + 1 < address.size()) out += address[++i];
+      if (c == '"') is_quoted = !is_quoted;
+    }
+    return out;
+  }
+
+  [[nodiscard]] bool names_folder(const std::string& folder) const {
+    return given_ == folder || (given_.ends_with('/') && given_ == folder + '/');
+  }
+
+  std::string given_;
+  /// Where the part after any root starts.
+  std::size_t start_;
+  std::optional<InstanceAddress> address_;
+  AddressPattern pattern_;
+};
+
+/// One of the two lists. It remembers which entries have matched.
+class AcceptedList {
+ public:
+  explicit AcceptedList(const std::vector<std::string>& entries) {
+    entries_.reserve(entries.size());
+    for (const std::string& given : entries) {
+      const std::optional<InstanceAddress>& address = entries_.emplace_back(given).address();
+      (address ? by_block_[address->steps.front().name] : others_).push_back(entries_.size() - 1);
+    }
+  }
+
+  /// Returns the addresses without wildcards that apply to a root.
+  [[nodiscard]] std::set<std::string> exact_in(const std::string& root) const {
+    std::set<std::string> out;
+    for (const AcceptedEntry& entry : entries_)
+      if (entry.address() && entry.applies_to(root)) out.insert(entry.address()->text());
+    return out;
+  }
+
+  /// See `AcceptedEntry::covers`.
+  bool covers(const std::string& root, const std::string& address) {
+    bool is_covered = false;
+    const auto consider = [&](const std::vector<std::size_t>& indexes) {
+      for (const std::size_t i : indexes)
+        if (entries_[i].covers(root, address)) is_covered = note(i);
+    };
+    consider(others_);
+    const std::size_t second_dot = address.find_first_of(".[", address.find('.') + 1);
+    for (const std::string& key : {address.substr(0, second_dot), root})
+      if (const auto own = by_block_.find(key); own != by_block_.end()) consider(own->second);
+    return is_covered;
+  }
+
+  bool covers_file(const std::string& path) {
+    bool is_covered = false;
+    for (std::size_t i = 0; i < entries_.size(); ++i)
+      if (entries_[i].covers_file(path)) is_covered = note(i);
+    return is_covered;
+  }
+
+  [[nodiscard]] std::vector<std::string> unmatched() const {
+    std::vector<std::string> out;
+    for (std::size_t i = 0; i < entries_.size(); ++i)
+      if (!matched_.contains(i)) out.push_back(entries_[i].given());
+    return out;
+  }
+
+ private:
+  bool note(std::size_t entry) {
+    matched_.insert(entry);
+    return true;
+  }
+
+  std::vector<AcceptedEntry> entries_{};
+  /// The indexes of the addresses by their first steps, and of the other entries.
+  std::map<std::string, std::vector<std::size_t>> by_block_{};
+  std::vector<std::size_t> others_{};
+  std::set<std::size_t> matched_{};
+};
+
+/// What the user has accepted.
+struct Answers {
+  explicit Answers(const ProjectOptions& options)
+      : moves(options.accepted_moves), losses(options.accepted_losses) {}
+
+  bool accepts(const std::string& root, const ProposedMove& move) {
+    return moves.covers(root, move.from) ||
+           std::ranges::all_of(move.objects,
+                               [&](const std::string& one) { return moves.covers(root, one); });
+  }
+
+  bool accepts(const std::string& root, const Loss& loss) {
+    const bool is_covered = losses.covers(root, loss.address);
+    if (loss.exact_address.empty()) return is_covered;
+    const auto [exact, is_new] = exact_.try_emplace(root);
+    if (is_new) exact->second = losses.exact_in(root);
+    return exact->second.contains(loss.exact_address);
+  }
+
+  AcceptedList moves;
+  AcceptedList losses;
+
+ private:
+  ByRoot<std::set<std::string>> exact_{};
+};
+
+}  // namespace tfpp::detail

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/language/credentials/secret_text.hpp>
+#include <tfpp/impl/project/refactor/move_finder.hpp>
+#include <tfpp/impl/project/save/history.hpp>
+#include <tfpp/impl/project/save/rename_advice.hpp>
+
+#include <cstddef>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+/// Prepares the moves of a save for the user's decision.
+namespace tfpp::detail {
+
+/// Says that some arguments of a moved object change, or returns nothing.
+inline std::string changes_text(const std::set<std::string>& names) {
+  if (names.empty()) return {};
+  return joined({listed(std::vector(names.begin(), names.end())),
+                 names.size() == 1 ? " also changes" : " also change", ", which may replace it"});
+}
+
+/// Returns the arguments that change in an old item, if it is kept at another address.
+inline std::set<std::string> changes_with_move(const MoveOutcome& outcome, std::size_t item) {
+  const InventoryItem& own = outcome.matching().before().items[item];
+  if (!own.is_object() || outcome.destinations()[item] == own.place ||
+      outcome.matching().before().partners[item] == ObjectMatching::none ||
+      outcome.needs_move(item))
+    return {};
+  const std::vector<std::string> names = LikelyRenames::changed_arguments(outcome.matching(), item);
+  return {names.begin(), names.end()};
+}
+
+/// Returns the moves of `finder` that Terraform does not make by itself.
+inline std::vector<ProposedMove> proposals_of(const MoveFinder& finder) {
+  const std::vector<std::vector<std::size_t>> items = finder.moved_items();
+  std::vector<SuggestedMove> moves = finder.moves();
+  std::vector<ProposedMove> out;
+  for (std::size_t i = 0; i < moves.size(); ++i) {
+    if (items[i].empty()) continue;
+    ProposedMove& move = out.emplace_back(ProposedMove{std::move(moves[i])});
+    for (const std::size_t item : items[i]) {
+      move.objects.push_back(movable_address(finder.outcome().matching().before().items[item]));
+      move.changes.merge(changes_with_move(finder.outcome(), item));
+    }
+  }
+  return out;
+}
+
+/// Tells each proposal how to write it in the program.
+inline void add_advice(std::vector<ProposedMove>& moves, const RenameAdvice::MoveAdvice& advice) {
+  std::map<std::string, LikelyRename> renames;
+  for (const ProposedMove& move : moves) renames[move.from] = {move.from, move.to};
+  const RenameAdvice all(std::move(renames), advice);
+  for (ProposedMove& move : moves) move.advice = all.loss_of({move.from}).warning().reason;
+}
+
+/// Returns a warning for each set of arguments that change in objects which move, whoever wrote the
+/// move.
+inline std::vector<std::string> changed_with_moves(const std::string& root,
+                                                   const MoveOutcome& outcome) {
+  const std::vector<InventoryItem>& items = outcome.matching().before().items;
+  std::map<std::set<std::string>, std::vector<std::size_t>> by_changes;
+  for (std::size_t i = 0; i < items.size(); ++i)
+    if (std::set<std::string> changes = changes_with_move(outcome, i); !changes.empty())
+      by_changes[std::move(changes)].push_back(i);
+  std::vector<std::string> out;
+  out.reserve(by_changes.size());
+  for (const auto& [changes, all] : by_changes) {
+    out.push_back(without_passwords(joined(
+        {root, ":", items[all.front()].address, " moves to ",
+         outcome.destinations()[all.front()].text(), ", but ", changes_text(changes),
+         all.size() == 1 ? ""
+                         : joined({" (and ", std::to_string(all.size() - 1), " more objects)"})})));
+  }
+  return out;
+}
+
+}  // namespace tfpp::detail

@@ -1,0 +1,327 @@
+// SPDX-License-Identifier: BSL-1.0
+// What a save asks, and which answers it takes.
+#include "support/folder_contents.hpp"
+#include "support/written.hpp"
+#include <tfpp/compare.hpp>
+#include <tfpp/project.hpp>
+#include <tfpp/tfpp.hpp>
+#include <tfpp/variable_values.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <initializer_list>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace question_tests {
+
+using namespace tfpp;
+using tfpp_test::says;
+using Texts = std::vector<std::string>;
+
+Resource database(const std::string& name, int size = 1) {
+  return Resource("t_db", name).set("engine", "postgres").set("size", size);
+}
+
+template <class... Blocks>
+Project prod(const Blocks&... blocks) {
+  return Project().add(Root("prod").add(Output("o").value(1), blocks...));
+}
+
+Project passwords(const Texts& users) {
+  return prod(Resource("random_password", "user").for_each(fn::toset(users)).set("length", 16));
+}
+
+Project services(const Texts& names) {
+  Project project;
+  for (const char* path : {"dev", "prod"}) {
+    Root root(path);
+    for (const std::string& name : names)
+      for (const char* type : {"t_queue", "t_role"})
+        for (const char* part : {"", "_dlq", "_alarm"})
+          root.add(Resource(type, name + part).set("name", name + part));
+    project.add(root);
+  }
+  return project;
+}
+
+/// Returns the strings of a list in a line of C++.
+Texts entries_in(const std::string& line, const std::string& list) {
+  Texts out;
+  std::size_t at = line.find(list + " = {");
+  if (at == std::string::npos) return out;
+  for (at = line.find('{', at) + 1;; at += 2) {
+    const bool is_raw = line[at] == 'R';
+    const std::size_t start = at + (is_raw ? 3 : 1);
+    const std::size_t end = line.find(is_raw ? ")\"" : "\"", start);
+    out.push_back(line.substr(start, end - start));
+    at = end + (is_raw ? 2 : 1);
+    if (line[at] == '}') return out;
+  }
+}
+
+/// Returns the options in the last line of a question.
+ProjectOptions answer_to(const std::string& question) {
+  const std::string line = question.substr(question.rfind('\n'));
+  return {.accepted_moves = entries_in(line, ".accepted_moves"),
+          .accepted_losses = entries_in(line, ".accepted_losses")};
+}
+
+struct Folder {
+  /// Returns the question, or nothing if the save succeeds.
+  [[nodiscard]] std::string asked(const Project& project,
+                                  const ProjectOptions& options = {}) const {
+    const tfpp_test::Files before = tfpp_test::files_in(top.path());
+    try {
+      project.save(top.path(), options);
+      return {};
+    } catch (const Error& error) {
+      BOOST_TEST((tfpp_test::files_in(top.path()) == before));
+      BOOST_TEST(says(project.is_current(top.path(), options).message(), {"cannot be saved"}));
+      return error.what();
+    }
+  }
+  void save(const Project& project, const ProjectOptions& options = {}) const {
+    BOOST_TEST(asked(project, options) == "");
+  }
+  /// Expects a question with these parts, and that its last line answers it.
+  void settle(const Project& project, std::initializer_list<std::string_view> parts) const {
+    const std::string question = asked(project);
+    BOOST_TEST_REQUIRE(says(question, parts));
+    save(project, answer_to(question));
+    save(project);
+  }
+  [[nodiscard]] std::string moves() const {
+    return tfpp_test::files_in(top.path())["prod/moved.tf.json"];
+  }
+  [[nodiscard]] int run(const Project& project, std::vector<const char*> arguments) const {
+    arguments.insert(arguments.begin(), "generate");
+    return save_as_command(Project(project).laid_over(top.path()), {},
+                           static_cast<int>(arguments.size()), arguments.data());
+  }
+
+  tfpp_test::ScratchDirectory top{};
+};
+
+BOOST_FIXTURE_TEST_SUITE(question, Folder)
+
+BOOST_AUTO_TEST_CASE(a_rename_is_proposed_and_recorded_only_when_accepted) {
+  save(prod(database("db")));
+  settle(prod(database("orders")),
+         {"data and secrets", "prod:t_db.db -> t_db.orders (same content)",
+          R"(Moved("t_db.db", "t_db.orders"))", R"(.accepted_moves = {"prod:t_db.db"})"});
+  BOOST_TEST(says(moves(), {"t_db.db", "t_db.orders"}));
+}
+
+BOOST_AUTO_TEST_CASE(additions_changed_arguments_and_module_versions_need_no_answer) {
+  const auto call = [](const char* source, int size) {
+    return Module("m").source(source).for_each(var("keys")).set("size", size);
+  };
+  const Variable keys("keys");
+  save(prod(database("db"), keys, call("git::https://example.com/m.git?ref=v1", 1)));
+  save(prod(database("db", 2), database("more"), keys,
+            call("git::https://example.com/m.git?ref=v2", 2)));
+  save(prod(database("db", 2).count(1), database("more"), keys,
+            call("git::https://example.com/m.git?ref=v2", 2)));
+  BOOST_TEST(says(asked(prod(database("db", 2).count(1), database("more"), keys,
+                             call("git::https://example.com/other.git", 2))),
+                  {"prod:module.m"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_list_that_shifts_under_count_asks) {
+  const auto listed = [](const Texts& names) {
+    return prod(Locals({{"names", names}}), Resource("t_db", "db")
+                                                .count(expr("length(local.names)"))
+                                                .set("name", expr("local.names[count.index]")));
+  };
+  save(listed({"a", "b"}));
+  save(listed({"a", "b", "c"}));
+  settle(listed({"z", "a", "b", "c"}), {"prod:t_db.db[0]: its address now belongs to another"});
+}
+
+BOOST_AUTO_TEST_CASE(a_root_that_keeps_its_state_may_be_renamed) {
+  const auto at = [](const char* path, int size) {
+    return Project().add(
+        Root(path).add(database("db", size)).backend("s3", {{"bucket", "b"}, {"key", "k"}}));
+  };
+  save(at("old", 1));
+  save(at("new", 2));
+}
+
+BOOST_AUTO_TEST_CASE(a_changed_trigger_asks) {
+  const auto job = [](int version) {
+    return prod(Resource("terraform_data", "job").set("triggers_replace", version));
+  };
+  save(job(1));
+  settle(job(2), {"prod:terraform_data.job: its triggers_replace has changed"});
+}
+
+BOOST_AUTO_TEST_CASE(only_its_exact_address_gives_up_an_object_that_has_a_move) {
+  save(passwords({"leaver", "stayer"}));
+  const Project next = passwords({"joiner", "stayer"});
+  for (const char* pattern : {"*", "prod", "random_password", "random_password.user", "*[*]"})
+    BOOST_TEST(says(asked(next, {.accepted_losses = {pattern}}), {"seem to be renamed"}), pattern);
+  save(next, {.accepted_moves = {"*"}, .accepted_losses = {R"(random_password.user["leaver"])"}});
+  BOOST_TEST(moves() == "");
+}
+
+BOOST_AUTO_TEST_CASE(the_move_of_a_whole_block_leaves_a_given_up_instance_behind) {
+  const auto named = [](const char* name) { return prod(database(name).for_each(List{"a", "b"})); };
+  save(named("old"));
+  BOOST_TEST(
+      says(asked(named("new"), {.accepted_losses = {"t_db.old"}}), {"t_db.old -> t_db.new"}));
+  save(named("new"), {.accepted_moves = {"t_db.old"}, .accepted_losses = {R"(t_db.old["a"])"}});
+  BOOST_TEST(says(moves(), {R"(t_db.old[\"b\"])"}));
+  BOOST_TEST(!says(moves(), {R"(\"a\")"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_star_in_a_quoted_key_is_literal_and_unmatched_entries_are_named) {
+  save(passwords({"*", "a", "b"}));
+  const ProjectOptions star{.accepted_losses = {R"(random_password.user["*"])", "t_db.typo"}};
+  BOOST_TEST(says(asked(passwords({"b"}), star), {R"(user["a"])", "matched nothing: t_db.typo\n"}));
+  save(passwords({"a", "b"}), star);
+}
+
+BOOST_AUTO_TEST_CASE(a_password_in_a_key_is_not_repeated_in_the_answer) {
+  save(passwords({"pg://user:hunter2@host/db", "b"}));
+  BOOST_TEST(!says(asked(passwords({"b"})), {"hunter2"}));
+  BOOST_TEST(!says(asked(passwords({"b", "c"})), {"hunter2"}));
+  settle(passwords({"b"}), {"prod:random_password.user"});
+}
+
+BOOST_AUTO_TEST_CASE(a_move_names_the_arguments_that_change_too) {
+  const auto queue = [](const char* name) { return Resource("t_queue", name).set("name", name); };
+  const std::string_view note = "name also changes, which may replace it";
+  save(prod(queue("mailer")));
+  BOOST_TEST(says(asked(prod(queue("notify"))), {"t_queue.mailer -> t_queue.notify", note}));
+  const Project moved = prod(queue("notify"), Moved("t_queue.mailer", "t_queue.notify"));
+  BOOST_TEST(says(moved.save(top.path()).text(), {note}));
+  BOOST_TEST(!says(moved.save(top.path()).text(), {note}));
+}
+
+BOOST_AUTO_TEST_CASE(diff_and_a_save_name_the_same_partner) {
+  const auto server = [](const char* name, const char* image, const char* zone, int size) {
+    return Resource("t_vm", name).set("image", image).set("zone", zone).set("size", size);
+  };
+  const Document before =
+      Document().add(server("a", "debian", "north", 1), server("b", "alpine", "south", 1));
+  const Document after =
+      Document().add(server("c", "alpine", "south", 2), server("d", "debian", "north", 2));
+  save(prod(before));
+  BOOST_TEST(says(asked(prod(after)), {"t_vm.a -> t_vm.d", "t_vm.b -> t_vm.c"}));
+  const std::string report = diff(before, after).text();
+  for (const char* pair :
+       {"t_vm.d (probably renamed from t_vm.a", "t_vm.c (probably renamed from t_vm.b"})
+    BOOST_TEST(says(report, {pair}));
+}
+
+BOOST_AUTO_TEST_CASE(instances_that_only_a_deployment_knows_are_asked_about) {
+  const Variable names("names");
+  save(prod(names, database("db").count(fn::length(names))));
+  settle(prod(names, database("db").for_each(fn::toset(names))), {"prod:t_db.db[*]"});
+}
+
+BOOST_AUTO_TEST_CASE(a_key_that_leaves_a_variable_file_is_asked_about) {
+  const auto with = [](const Texts& keys) {
+    return Project().add(Root("prod")
+                             .add(Variable("keys"), database("db").for_each(fn::toset(var("keys"))))
+                             .file("prod.tfvars", VariableValues().set("keys", keys)));
+  };
+  save(with({"a", "b"}));
+  save(with({"a", "b", "c"}));
+  settle(with({"a", "c"}), {R"(prod:t_db.db["b"])"});
+}
+
+BOOST_AUTO_TEST_CASE(a_hand_written_resource_that_reads_a_generated_value_is_protected) {
+  top.write({{"prod/hand.tf", "resource t_user u { for_each = toset(local.users) }"}});
+  save(prod(Locals({{"users", List{"a", "b"}}})));
+  settle(prod(Locals({{"users", List{"a"}}})), {R"(prod:t_user.u["b"])"});
+}
+
+BOOST_AUTO_TEST_CASE(a_state_that_would_be_left_behind_is_asked_about) {
+  const auto at = [](const char* path) {
+    return Project().add(Root("prod").add(database("db")).backend("local", {{"path", path}}));
+  };
+  save(at("one.tfstate"));
+  settle(at("two.tfstate"), {"prod:state", "left behind"});
+  settle(Project().add(Root("other").add(Output("o").value(1))),
+         {"prod/main.tf.json", R"(.accepted_losses = {"prod"})"});
+}
+
+BOOST_AUTO_TEST_CASE(six_removed_services_fit_on_a_screen_and_the_answer_covers_no_other) {
+  save(services({"api", "api_v2", "auth", "billing", "mail", "quota", "search", "web"}));
+  const std::string question = asked(services({"api_v2", "web"}));
+  BOOST_TEST(std::ranges::count(question, '\n') < 20, question);
+  BOOST_TEST(question.size() < 2000U, question);
+  for (const char* kept : {"api_v2", "web"}) {
+    const std::string rest = asked(services({kept}), answer_to(question));
+    BOOST_TEST(says(rest, {kept[0] == 'w' ? "api_v2" : "web"}));
+  }
+  save(services({"api_v2", "web"}), answer_to(question));
+}
+
+BOOST_AUTO_TEST_CASE(the_moves_of_a_renamed_service_share_a_line) {
+  save(services({"mail", "web"}));
+  settle(services({"notify", "web"}), {"mail -> notify in 12 addresses", "name also changes"});
+}
+
+BOOST_AUTO_TEST_CASE(the_two_flags_settle_a_change_that_has_a_move_and_a_loss) {
+  save(prod(database("db"), Resource("t_queue", "q")));
+  const Project next = prod(database("orders"));
+  BOOST_TEST(run(next, {"--accept-loss"}) == 2);
+  BOOST_TEST(run(next, {"--accept-moves"}) == 1);
+  BOOST_TEST(run(next, {"--accept-losses"}) == 1);
+  BOOST_TEST(run(next, {"--accept-moves", "t_vm.*", "--accept-losses"}) == 1);
+  BOOST_TEST(run(next, {"--accept-moves", "--accept-losses", "t_vm.a", "prod:t_queue.*"}) == 0);
+  BOOST_TEST(says(moves(), {"t_db.orders"}));
+}
+
+BOOST_AUTO_TEST_CASE(an_unchanged_block_is_compared_if_anything_that_it_reads_has_changed) {
+  const auto version = [](const Texts& keys, std::size_t way) {
+    const Texts all{"a", "b"};
+    const auto at = [&](std::size_t own) { return Value(way == own ? keys : all); };
+    const LocalModule module = LocalModule("m").add(Output("keys").value(at(0)));
+    const Root other = Root("other").add(Output("keys").value(at(1)));
+    Root root("prod");
+    const Expr sources[] = {expr("module.m.keys"),
+                            root.read(other).attr("keys"),
+                            expr("local.outer"),
+                            expr("var.by_default"),
+                            expr("var.by_file"),
+                            expr(R"(jsondecode(file("keys.json")))"),
+                            expr("terraform_data.source.input")};
+    root.add(Module("m").source("../m"), Locals({{"outer", expr("local.inner")}, {"inner", at(2)}}),
+             Variable("by_default").default_(way == 3 ? keys : all), Variable("by_file"),
+             Resource("terraform_data", "source").set("input", at(6)),
+             database("db").for_each(fn::toset(sources[way])));
+    root.values({{"by_file", at(4)}});
+    root.file("keys.json", way == 5 && keys != all ? R"(["a"])" : R"(["a", "b"])");
+    return Project().add(module, other, root);
+  };
+  for (std::size_t way = 0; way < 7; ++way) {
+    const Folder own;
+    own.save(version({"a", "b"}, way));
+    BOOST_TEST(says(own.asked(version({"a"}, way)), {"prod:t_db.db"}), "way " << way);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_save_that_compares_only_changes_records_what_a_first_save_does) {
+  const auto digests_in = [](const Folder& folder) {
+    const std::string text = tfpp_test::files_in(folder.top.path()).at(".tfpp-manifest.json");
+    const std::size_t start = text.find("\"blocks\"");
+    return text.substr(start, text.find("\"states\"") - start);
+  };
+  const Project last = prod(database("same"), database("grows").count(3), database("added"));
+  save(prod(database("same"), database("grows").count(2), Resource("t_queue", "gone")));
+  save(last, {.accepted_losses = {"t_queue.gone"}});
+  const Folder fresh;
+  fresh.save(last);
+  BOOST_TEST(digests_in(*this) == digests_in(fresh));
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace question_tests
