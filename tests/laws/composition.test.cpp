@@ -182,7 +182,7 @@ BOOST_AUTO_TEST_CASE(an_operand_acts_like_a_local_that_holds_it,
       compare(outcome(g, result), outcome(g, to_expr(List{result})[0]));
     }
   }
-  const Document document = Document().add(locals).add(Output("pairs").value(pairs));
+  const Document document = Document().add(locals).add(Output("pairs").value(as_is(pairs)));
   const auto results = tfpp_test::TerraformJudge::outputs({{"main.tf.json", to_json(document)}})
                            .at("pairs")
                            .as_array();

@@ -157,7 +157,8 @@ Project project_of(const std::vector<Part>& parts, const std::string& path) {
 }
 
 /// Returns the warnings for a hand-written root `app` that gets the parts as generated files.
-std::string warnings_by_hand(const std::vector<Part>& parts, const std::filesystem::path& out) {
+std::string warnings_by_hand(const std::vector<Part>& parts, const std::filesystem::path& out,
+                             bool is_dry_run) {
   Files app_files{{"prod.tfvars", "env = \"prod\"\n"}};
   Files net_files;
   Files beside;
@@ -167,49 +168,9 @@ std::string warnings_by_hand(const std::vector<Part>& parts, const std::filesyst
   project.file("env/prod.tfvars", beside["env/prod.tfvars"]);
   for (const auto& [name, text] : app_files) project.file("app/" + name, text);
   std::string text;
-  for (const std::string& warning : project.save(out).warnings) text += warning;
+  for (const std::string& warning : project.save(out, {.dry_run = is_dry_run}).unaccepted)
+    text += warning + '\n';
   return text;
-}
-
-/// Returns what is said of `app` if `net` is kept, and edited, by hand.
-std::string said_of_reader(const std::vector<Part>& parts, const tfpp_test::ScratchDirectory& out) {
-  Files app_files{{"main.tf",
-                   "variable env { default = \"dev\" }\n"
-                   "data terraform_remote_state net { backend = \"local\" }\n"}};
-  Files net_files;
-  Files beside;
-  for (const Part& part : parts)
-    if (part.is_remote()) part.write(app_files, net_files, beside);
-  out.write({{"net/main.tf", net_files["main.tf"]}});
-  Root app("app");
-  for (const auto& [name, text] : app_files) app.file(name, text);
-  return Project().add(app).save(out.path(), tfpp_test::accepting_all()).moves["app"].text();
-}
-
-/// Returns the warnings for a hand-written `app` if the outputs of a generated `net` come from a
-/// variable file that is edited by hand.
-std::string warnings_of_edits(const std::vector<Part>& parts,
-                              const tfpp_test::ScratchDirectory& out) {
-  Files app_files{{"main.tf",
-                   "variable env { default = \"dev\" }\n"
-                   "data terraform_remote_state net { backend = \"local\" }\n"}};
-  Files others;
-  std::string outputs;
-  std::string values;
-  for (const Part& part : parts) {
-    if (!std::string_view(sources[part.source]).ends_with("outputs.@keys")) continue;
-    // The reader stays as it was.
-    Part{part.prefix, part.source}.write(app_files, others, others);
-    outputs +=
-        with_text("variable @keys {}\noutput @keys { value = var.@keys }\n", '@', part.prefix);
-    values += part.prefix + "keys = " + part.keys + '\n';
-  }
-  for (const auto& [name, text] : app_files) out.write({{"app/" + name, text}});
-  out.write({{"net/terraform.tfvars", values}});
-  return Project()
-      .add(Root("net").file("main.tf", outputs))
-      .save(out.path(), tfpp_test::accepting_all())
-      .text();
 }
 
 /// The default workspace with the defaults, and two others with a file and with a variable.
@@ -266,16 +227,16 @@ void try_refactorings(Random& random, const std::string& new_path, Tally& tally)
   mixed.write({{"app/main.tf",
                 "variable env { default = \"dev\" }\n"
                 "data terraform_remote_state net { backend = \"local\" }\n"}});
-  warnings_by_hand(parts, mixed.path());
-  const tfpp_test::ScratchDirectory reading;
-  said_of_reader(parts, reading);
-  const tfpp_test::ScratchDirectory edited;
-  warnings_of_edits(parts, edited);
+  warnings_by_hand(parts, mixed.path(), false);
 
   for (Part& part : parts) part.change(random);
-  const std::string edits = warnings_of_edits(parts, edited);
-  const std::string read = said_of_reader(parts, reading);
-  const std::string warned = warnings_by_hand(parts, mixed.path());
+  const std::string warned = warnings_by_hand(parts, mixed.path(), true);
+  std::string asked;
+  for (const std::string& line :
+       project_of(parts, new_path)
+           .save(out.path(), tfpp_test::accepting_moves({.dry_run = true}))
+           .unaccepted)
+    asked += line + '\n';
   const MoveSuggestions report =
       project_of(parts, new_path).save(out.path(), tfpp_test::accepting_all()).moves[new_path];
   const std::string guard =
@@ -294,14 +255,11 @@ void try_refactorings(Random& random, const std::string& new_path, Tally& tally)
       const std::string block = address.substr(0, address.find('['));
       const Part& part = parts[std::stoul(change.name.substr(1))];
       const bool is_gone = !part.exists;
-      if (std::string_view(sources[part.source]).ends_with("outputs.@keys") &&
-          part.keys != Part().keys)
-        BOOST_TEST(has(edits, part.prefix), address << " is destroyed\n" << edits);
-      if (part.is_remote()) BOOST_TEST(has(read, block), address << " is destroyed\n" << read);
       BOOST_TEST(
           (has(said, '\n' + address + '\n') || has(said, '\n' + block + (is_gone ? "" : "[*]"))),
           address << " is destroyed in deployment " << i << '\n'
                   << report);
+      BOOST_TEST(has(asked, block), address << " is destroyed\n" << asked);
       BOOST_TEST(has(guard, block), address << " is destroyed\n" << guard);
       BOOST_TEST(has(warned, block), address << " is destroyed\n" << warned);
       destroyed += address + '\n';
@@ -310,8 +268,6 @@ void try_refactorings(Random& random, const std::string& new_path, Tally& tally)
   for (const Part& part : parts) {
     if (part.is_unchanged) BOOST_TEST(!has(said, part.prefix), part.prefix << '\n' << report);
     if (part.is_unchanged) BOOST_TEST(!has(warned, part.prefix), part.prefix << '\n' << warned);
-    if (part.is_unchanged) BOOST_TEST(!has(read, part.prefix), part.prefix << '\n' << read);
-    if (part.is_unchanged) BOOST_TEST(!has(edits, part.prefix), part.prefix << '\n' << edits);
     if (part.is_unchanged && !part.is_remote())
       BOOST_TEST(!has(guard, part.prefix), part.prefix << '\n' << guard);
     if (part.is_unchanged) continue;

@@ -288,12 +288,16 @@ BOOST_AUTO_TEST_CASE(a_converted_file_of_moves_gets_the_new_moves_too) {
 BOOST_AUTO_TEST_CASE(a_save_that_fails_halfway_says_to_save_again) {
   Repository repo;
   repo.options = {};
+  // A save that repeats the last one makes no temporary copy, and so fails only when it writes.
+  const Project project = Project().file("large", std::string(8192, 'a'));
+  repo.publish(project);
+  std::filesystem::remove(repo.top.path() / "large");
   rlimit usual{};
   getrlimit(RLIMIT_FSIZE, &usual);
   const rlimit small{4096, usual.rlim_max};
   const auto handler = std::signal(SIGXFSZ, SIG_IGN);
   setrlimit(RLIMIT_FSIZE, &small);
-  const std::string error = repo.refusal_of(Project().file("large", std::string(8192, 'a')));
+  const std::string error = repo.refusal_of(project);
   setrlimit(RLIMIT_FSIZE, &usual);
   static_cast<void>(std::signal(SIGXFSZ, handler));
   BOOST_TEST(says(error, {"large", "save again before you apply"}));

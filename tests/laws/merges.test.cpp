@@ -229,8 +229,9 @@ std::string resolve(const Repository& repository, Program& program) {
     if (line.starts_with("  git ")) BOOST_TEST_REQUIRE(repository.git(line.substr(6)), line);
     if (line == "  save the project again") report = program.save(folder);
   }
-  if (std::smatch more; std::regex_search(report, more, std::regex("run git (add .*)")))
-    BOOST_TEST_REQUIRE(repository.git(more[1]));
+  const std::regex step("run git (add .*)");
+  for (std::sregex_iterator more(report.begin(), report.end(), step), end; more != end; ++more)
+    BOOST_TEST_REQUIRE(repository.git((*more)[1]));
   BOOST_TEST(!repository.git("status --porcelain | grep '^.[^ ]'"), steps.str() << report);
   return report;
 }

@@ -78,6 +78,14 @@ BOOST_AUTO_TEST_CASE(a_project_is_applied_only_if_it_is_saved_in_some_layout) {
   BOOST_TEST(static_cast<bool>(apply(saved)));
 }
 
+BOOST_AUTO_TEST_CASE(a_saved_instance_with_a_null_value_is_a_difference) {
+  const auto keyed = [](const Object& keys) {
+    return Project().add(Root("a").add(Resource("t_a", "a").for_each(keys)));
+  };
+  keyed({{"a", nullptr}, {"b", nullptr}}).save(top.path());
+  BOOST_TEST(rejects([&] { return apply(keyed({{"a", nullptr}})); }, {"save it first"}));
+}
+
 BOOST_AUTO_TEST_CASE(a_saved_plan_takes_no_option_that_contradicts_it) {
   top.write({{"main.tf", "resource terraform_data a {}"}});
   BOOST_TEST_REQUIRE(directory.plan({.out = "p", .run = run}).ok);

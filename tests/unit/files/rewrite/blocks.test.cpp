@@ -151,9 +151,11 @@ BOOST_AUTO_TEST_CASE(preserves_repeated_properties) {
   expect_kept(text, "\"resource\": {\"a\": {\"x\": {}}}, ", "");
   const std::string blocks =
       R"({"resource": {"a": {"x": {"disk": {"n": 1}, "p": 1, "disk": {"n": 2}}}}})";
-  expect_kept(blocks, "{\"n\": 2}", "{\"n\": 3}");
+  BOOST_TEST(rewrite(blocks, *load(blocks)) == blocks);
+  // A block that is edited gets one array.
+  BOOST_TEST(tfpp_test::kept(blocks, tfpp_test::with(blocks, "2", "3")) ==
+             R"({"resource": {"a": {"x": {"disk": [{"n": 1}, {"n": 3}], "p": 1}}}})");
   expect_kept(blocks, "\"disk\": {\"n\": 1}, ", "");
-  expect_kept(blocks, "\"p\": 1", "\"p\": 1, \"disk\": [{\"n\": 4}]");
 }
 
 BOOST_AUTO_TEST_CASE(provisioners_follow_the_order_of_the_document) {

@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <initializer_list>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -190,6 +191,68 @@ BOOST_AUTO_TEST_CASE(a_password_in_a_key_is_not_repeated_in_the_answer) {
   BOOST_TEST(!says(asked(passwords({"b"})), {"hunter2"}));
   BOOST_TEST(!says(asked(passwords({"b", "c"})), {"hunter2"}));
   settle(passwords({"b"}), {"prod:random_password.user"});
+}
+
+BOOST_AUTO_TEST_CASE(objects_that_are_all_alike_follow_the_renames_of_their_relatives) {
+  const auto with_passwords = [](const std::map<std::string, int>& ports) {
+    Document all;
+    for (const auto& [name, port] : ports)
+      all.add(Resource("t_service", name).set("port", port),
+              Resource("random_password", name + "_password").set("length", 16));
+    return Project().add(Root("dev").add(all), Root("prod").add(all));
+  };
+  save(with_passwords(
+      {{"adservice", 1}, {"cartservice", 2}, {"grafana", 3}, {"kafka", 4}, {"loki", 5}}));
+  settle(with_passwords({{"ad", 1}, {"cart", 2}}),
+         {"adservice_password -> random_password.ad_password",
+          "cartservice_password -> random_password.cart_password"});
+  BOOST_TEST(!says(moves(), {"grafana"}));
+}
+
+BOOST_AUTO_TEST_CASE(an_earlier_version_that_does_not_load_hides_no_loss) {
+  top.write({{"prod/x_override.tf", "resource t_db db { size = 2 }"}});
+  save(prod(database("db"), Resource("t_queue", "q")));
+  top.write({{"prod/x_override.tf", "resource t_db orders { size = 2 }"}});
+  settle(prod(database("orders")), {"prod:t_db.db", "prod:t_queue.q"});
+}
+
+BOOST_AUTO_TEST_CASE(a_root_with_errors_is_asked_about_only_if_its_own_files_change) {
+  const auto version = [](int count, int size) {
+    return Project().add(
+        Root("prod").add(Variable("n"), database("db").count(var("n"))).values({{"n", count}}),
+        Root("dev").add(database("db", size)).file("notes.txt", std::to_string(size)));
+  };
+  save(version(3, 1));
+  top.write({{"prod/hand.tf", "locals {"}});
+  save(version(3, 2));
+  BOOST_TEST(says(asked(version(1, 2)), {"prod: it has errors", "hand.tf:1"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_trigger_that_is_partly_unknown_asks_if_the_rest_changes) {
+  const auto job = [](const std::string& trigger, const char* script, int size) {
+    return Project().add(
+        Root("prod")
+            .file("a.sh", script)
+            .add(Variable("v"), database("db", size),
+                 Resource("terraform_data", "job").set("triggers_replace", expr(trigger))));
+  };
+  for (const std::string part : {"t_db.db.id", "var.v"}) {
+    const Folder own;
+    own.save(job('[' + part + ", 1]", "", 1));
+    own.save(job('[' + part + ", 1]", "", 2));
+    BOOST_TEST(says(own.asked(job('[' + part + ", 2]", "", 2)), {"prod:terraform_data.job"}));
+  }
+  save(job(R"(filesha256("a.sh"))", "one", 1));
+  settle(job(R"(filesha256("a.sh"))", "two", 1), {"prod:terraform_data.job"});
+}
+
+BOOST_AUTO_TEST_CASE(a_remote_module_whose_outputs_decide_instances_may_be_upgraded) {
+  const auto at = [](const char* version) {
+    return prod(Module("m").source("a/b/aws").version(version),
+                database("db").count(expr("length(module.m.ids)")));
+  };
+  save(at("1.0.0"));
+  BOOST_TEST(says(at("1.1.0").save(top.path()).text(), {"t_db.db[*] cannot be compared"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_move_names_the_arguments_that_change_too) {

@@ -35,14 +35,19 @@ struct InventoryItem {
   bool has_state = false;
   /// What decides the unknown keys in `place`, and the version of an unread module.
   std::vector<std::string> unknowns{};
-  /// The `triggers_replace` of a `terraform_data` if it is known; in a deployment, what decides it.
+  /// The `triggers_replace` of a `terraform_data`, which may have symbols; in a deployment, what
+  /// decides it.
   std::optional<std::string> trigger{};
   /// Whether it is a module call that always gets the same code.
   bool is_pinned = false;
 
   [[nodiscard]] bool is_object() const { return has_state && !has_key(place, absent_key); }
+  /// A symbol may have any value, and the object that it names may have moved.
   [[nodiscard]] bool is_replaced_by(const InventoryItem& next) const {
-    return trigger && next.trigger && trigger != next.trigger;
+    return trigger && next.trigger &&
+           ValueSymbol::is_in(*trigger) == ValueSymbol::is_in(*next.trigger) &&
+           ValueSymbol::without_addresses(*trigger) !=
+               ValueSymbol::without_addresses(*next.trigger);
   }
   /// Returns the source of a module call.
   [[nodiscard]] std::string_view source() const {
@@ -217,8 +222,7 @@ class Inventory final : private SymbolicContents {
     if (block.row() == grammar::resource_block && block.label(0) == data_resource_type &&
         !block.block("lifecycle").get("ignore_changes").exists()) {
       const EvaluatedValue trigger = value_of(block.get(replacement_trigger), scope);
-      if (is_open() ? !trigger.is_null() : !has_mark(deep_marks_of(trigger), ValueSymbol::mark))
-        item.trigger = text_of_value(trigger);
+      if (!is_open() || !trigger.is_null()) item.trigger = text_of_value(trigger);
     }
     if (is_call || has_key(place, unknown_key)) {
       InstanceAddress pattern = place;

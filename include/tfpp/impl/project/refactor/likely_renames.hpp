@@ -4,6 +4,7 @@
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/meaning/compare/report/rename_guesser.hpp>
 #include <tfpp/impl/project/refactor/outcome.hpp>
+#include <tfpp/impl/project/refactor/replaced_words.hpp>
 
 #include <cstddef>
 #include <map>
@@ -49,22 +50,31 @@ struct LikelyRename {
 /// two differ in content, so only the user can say whether they are one.
 class LikelyRenames {
  public:
+  using Filter = FunctionRef<bool(const InventoryItem&)>;
+
+  /// No answer of the user changes the first guesses, so accepting a loss leads to no new question
+  /// about that object.
   /// @param outcome Must outlive this object.
-  /// @param is_given_up Says which old items the user wants destroyed.
-  LikelyRenames(const MoveOutcome& outcome, FunctionRef<bool(const InventoryItem&)> is_given_up)
+  /// @param is_given_up Says which old items get no partner, whatever they are like.
+  /// @param may_be_lost Says which make way for the others, unless they are the best.
+  LikelyRenames(const MoveOutcome& outcome, Filter is_given_up, Filter may_be_lost)
       : matching_(outcome.matching()) {
     const ObjectMatching::Side& before = matching_.before();
     const ObjectMatching::Side& after = matching_.after();
     for (std::size_t i = 0; i < before.items.size(); ++i) {
       if (before.items[i].has_state && before.partners[i] == ObjectMatching::none &&
-          outcome.fate_of(i).kind == MoveOutcome::Kind::gone && !is_given_up(before.items[i]))
+          outcome.fate_of(i).kind == MoveOutcome::Kind::gone)
         gone_.insert(i);
     }
     for (std::size_t i = 0; i < after.items.size() && !gone_.empty(); ++i)
       if (after.items[i].has_state && after.is_open(i)) added_.insert(i);
-    // The instances of a renamed block keep their keys, whatever their arguments are.
-    pair_up(/*by_block=*/true);
-    pair_up(/*by_block=*/false);
+    guess();
+    const std::size_t count = gone_.size() + pairs_.size();
+    for (const auto& [item, heir] : pairs_)
+      if (is_given_up(before.items[item])) added_.insert(heir);
+    std::erase_if(pairs_, [&](const auto& pair) { return added_.contains(pair.second); });
+    std::erase_if(gone_, [&](std::size_t item) { return may_be_lost(before.items[item]); });
+    if (gone_.size() + pairs_.size() != count) guess();
   }
 
   /// Returns the index of each new item by that of its old one.
@@ -143,6 +153,41 @@ class LikelyRenames {
     return out;
   }
 
+  void guess() {
+    if (gone_.empty() || added_.empty()) return;
+    // The instances of a renamed block keep their keys, whatever their arguments are.
+    pair_up(/*by_block=*/true);
+    pair_up(/*by_block=*/false);
+    follow_others();
+  }
+
+  void pair(std::size_t item, std::size_t heir) {
+    pairs_.emplace(item, heir);
+    gone_.erase(item);
+    added_.erase(heir);
+  }
+
+  /// If `cart` has become `basket`, then `cart_password` is `basket_password`, although all
+  /// passwords are alike.
+  void follow_others() {
+    const ObjectMatching::Side& before = matching_.before();
+    const ObjectMatching::Side& after = matching_.after();
+    WordReplacements words;
+    for (std::size_t i = 0; i < before.items.size(); ++i) {
+      const std::size_t heir = pairs_.contains(i) ? pairs_.at(i) : before.partners[i];
+      if (heir != ObjectMatching::none)
+        words.add(before.items[i].address, after.items[heir].address);
+    }
+    for (const std::size_t item : std::set(gone_)) {
+      for (const std::string& address : words.applied_to(before.items[item].address)) {
+        const std::size_t heir = after.find(address);
+        if (gone_.contains(item) && added_.contains(heir) &&
+            after.items[heir].kind == before.items[item].kind)
+          pair(item, heir);
+      }
+    }
+  }
+
   /// Pairs the blocks that have several of the items, or else single items.
   void pair_up(bool by_block) {
     std::vector<RenameCandidate> candidates;
@@ -174,10 +219,7 @@ class LikelyRenames {
     for (const auto& [from, to] : clear_renames(candidates, add_words)) {
       for (const auto& [key, item] : instances[from]) {
         const auto same = instances[to].find(key);
-        if (same == instances[to].end()) continue;
-        pairs_.emplace(item, same->second);
-        gone_.erase(item);
-        added_.erase(same->second);
+        if (same != instances[to].end()) pair(item, same->second);
       }
     }
   }

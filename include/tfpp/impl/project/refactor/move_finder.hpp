@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
@@ -29,6 +30,8 @@ class MoveFinder {
     bool by_likeness = false;
     /// The `movable_address` of each old object that must get no move.
     std::set<std::string> given_up{};
+    /// If set, it says whether the loss of the object at an address is accepted.
+    std::function<bool(const std::string&)> may_be_lost{};
   };
 
   /// `before` and `after` must outlive this object.
@@ -59,7 +62,10 @@ class MoveFinder {
   [[nodiscard]] const MoveOutcome& outcome() const { return outcome_.value(); }
 
   [[nodiscard]] LikelyRenames likely_renames() const {
-    return {outcome(), [this](const InventoryItem& item) { return is_given_up(item); }};
+    return {outcome(), [this](const InventoryItem& item) { return is_given_up(item); },
+            [this](const InventoryItem& item) {
+              return options_.may_be_lost && options_.may_be_lost(item.address);
+            }};
   }
 
   /// Returns for each of `moves` the old items that it takes where Terraform would not.

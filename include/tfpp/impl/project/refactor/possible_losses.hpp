@@ -334,6 +334,12 @@ class PossibleLosses {
   [[nodiscard]] Risk risk_between(const InventoryItem& item, const InventoryItem& heir) const {
     std::set<std::string> known;
     for (const std::string& text : item.unknowns) known.insert(with_new_addresses(text));
+    // The description of another object changes with each of its arguments.
+    const auto is_exact = [](const std::optional<std::string>& trigger) {
+      return trigger && trigger->find(ValueSymbol::object_begin) == std::string::npos;
+    };
+    if (is_exact(item.trigger) && is_exact(heir.trigger) && item.trigger != heir.trigger)
+      return Risk::changed;
     Risk risk = Risk::none;
     for (const std::string& text : heir.unknowns) {
       if (!known.contains(text))

@@ -70,6 +70,9 @@ struct RootVersion {
       std::make_shared<std::optional<std::set<std::string>>>();
   /// If set, it says for each block of the root whether inventories leave it out.
   const std::vector<bool>* left_out = nullptr;
+  /// Whether the outputs of a remote module count as unchanged, whatever its version and inputs
+  /// are.
+  bool ignores_remote_inputs = false;
   /// If set, it is the index of `directory` for `target`, which inventories then share.
   std::shared_ptr<const CheckedModule> module{};
   /// Versions that read the same directories may share it.

@@ -276,6 +276,9 @@ class SymbolicContents : protected BlockContents {
     }
     const std::string address = address_after(scope.module().prefix, block);
     std::string out = ValueSymbol::of_object(block_address_of(address)).as_string();
+    if (block.row() == grammar::module_block && version().ignores_remote_inputs &&
+        !is_local_source(text_in(block.get("source"))))
+      return out;
     if (block.row() != grammar::resource_block)
       return joined({out, text_in(block.get("version")), content_of(block, scope)});
     if (block.get(name).exists()) return out + text_of_value(value_of(block.get(name), scope));

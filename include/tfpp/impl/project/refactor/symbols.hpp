@@ -42,6 +42,12 @@ struct ValueSymbol {
     return fingerprint(text).append(text.find(unseen) == std::string_view::npos ? 0 : 1, unseen);
   }
 
+  static std::string without_addresses(std::string text) {
+    for (std::size_t at = 0; (at = text.find(object_begin, at)) != std::string::npos; ++at)
+      text.erase(at + 1, text.find(object_end, at) - at - 1);
+    return text;
+  }
+
   static bool is_in(std::string_view text) {
     return text.find(object_begin) != std::string_view::npos ||
            text.find(description) != std::string_view::npos;

@@ -80,8 +80,7 @@ class EditRecorder {
     if (recorded == nullptr) recorded = std::make_shared<BlockDigests>();
     out_.record[root] = recorded;
     if (const LoadedDirectory& module = change_.after().files().load(root); !module) {
-      if (change_.rewrites_configuration())
-        out_.record[root] = with_doubts(*recorded, module.partial());
+      if (change_.may_change(root)) out_.record[root] = with_doubts(*recorded, module.partial());
       return;
     }
     const RootDigests now = change_.after().digests_of(root);
@@ -128,15 +127,20 @@ class EditRecorder {
     // A change that this save makes is reported by comparing its versions.
     std::vector<RootDigests> compared;
     std::vector<MoveWarning> gone;
+    const bool lacks_earlier = !change_.before().files().load(former);
     for (const auto& [block, digest] : recorded) {
       // Whoever edits a hand-written file sees the effect in their own plan.
-      if (!digest.digest.empty() && !saved_.has_foreign_files()) continue;
+      if (!digest.digest.empty() && !saved_.has_foreign_files() && !lacks_earlier) continue;
       if (now.has(block, digest) || is_accounted_for(root, block, now)) continue;
       if (compared.empty()) compared = earlier_digests(former);
       const auto has_it = [&, &name = block, &own = digest](const RootDigests& one) {
         return one.has(name, own);
       };
-      if (std::ranges::none_of(compared, has_it)) report(root, block, digest, now, gone);
+      if (std::ranges::any_of(compared, has_it)) continue;
+      report(root, block, digest, now, gone);
+      if (lacks_earlier && now.blocks.contains(block))
+        out_.findings.losses[root].push_back(
+            {block, "what decides its instances has changed, and the earlier version has errors"});
     }
     if (gone.empty()) return;
     const RenameAdvice renames(renames_by_name(gone, recorded, next));
@@ -220,7 +224,7 @@ class EditRecorder {
                                  ? joined({"another branch has deleted it or renamed it, or "
                                            "someone has edited the generated files",
                                            accept_again})
-                                 : "it was deleted outside a save that compared it"});
+                                 : "its address is no longer declared"});
     out_.findings.moves[root].unknown.push_back({block, reason});
   }
 

@@ -25,7 +25,8 @@ struct LostObjects {
     all.insert(all.end(), added.begin(), added.end());
     const MoveOutcome outcome(before, after, MoveGraph(after.declarations(), all));
     const AddressFates fates(after, all);
-    renames = LikelyRenames(outcome, [](const InventoryItem&) { return false; }).by_address();
+    const auto none = [](const InventoryItem&) { return false; };
+    renames = LikelyRenames(outcome, none, none).by_address();
     for (std::size_t i = 0; i < before.items().size(); ++i) {
       const InventoryItem& item = before.items()[i];
       if (!item.is_object()) continue;

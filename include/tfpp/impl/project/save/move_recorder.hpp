@@ -169,7 +169,7 @@ class MoveRecorder {
       last.borrow_values(*next.directory, /*over_defaults=*/true);
     if (!*next.directory) {
       MoveSuggestions failed{.diagnostics = after_.files().located(errors_of(*next.directory))};
-      if (change_.rewrites_configuration())
+      if (change_.may_change(root))
         failed.unknown.push_back(
             {"the root " + root,
              "it has errors, so this save records no moves; if blocks have moved, restore the "
@@ -186,6 +186,12 @@ class MoveRecorder {
     // Before the first save, a hand-written override file has nothing to override.
     if (!previous && !previous.files().empty() && !manifest_.files.empty())
       news.diagnostics = before_.files().located(errors_of(previous));
+    // `EditRecorder` compares such a version by its digests, if it has any.
+    if (news.diagnostics.has_errors() && !manifest_.history.follows_edits &&
+        change_.may_change(root))
+      losses_[root].push_back({{},
+                               "its earlier version has errors, so it cannot be compared" +
+                                   first_error(news.diagnostics)});
     return news;
   }
 
@@ -212,7 +218,10 @@ class MoveRecorder {
     const MoveFinder finder(before, after,
                             {.implied = MoveGraph::Implied::ignored,
                              .by_likeness = true,
-                             .given_up = accepted_.exact_in(root)});
+                             .given_up = accepted_.exact_in(root),
+                             .may_be_lost = [&](const std::string& address) {
+                               return accepted_.covers(root, address);
+                             }});
     MoveSuggestions news = old ? finder.suggestions() : MoveSuggestions();
     const Statements past = carry_over(root, known, before, after, finder, moves, news);
     propose(root, finder, news);
@@ -225,13 +234,15 @@ class MoveRecorder {
                     [&](const RefusedMove& one) { return is_merge && fates.is_moved(one.from); });
     }
     if (last != nullptr) {
-      const PossibleLosses losses(
-          *last, next, statements_of(moves),
-          is_merge ? PossibleLosses::State::merged : PossibleLosses::State::single);
+      const auto state = is_merge ? PossibleLosses::State::merged : PossibleLosses::State::single;
+      const PossibleLosses losses(*last, next, statements_of(moves), state);
       losses.add_to(news);
       report_skipped_versions(*last, next, before, after, past, deleted_in(root, former), moves,
                               news);
-      report_losses(root, losses, after, news);
+      record_deletions(root, losses, after, news);
+      for (const MoveWarning& object :
+           at_risk(losses, *last, next, statements_of(moves), state, news))
+        losses_[root].push_back({object.address, object.reason});
     }
     add_losses(root, former, AddressFates(after, all_statements(after, moves)),
                RenameAdvice(finder.likely_renames().by_address(), advice_in(root)), news);
@@ -387,11 +398,21 @@ class MoveRecorder {
     report_reused_addresses(deleted, added, news);
   }
 
-  void report_losses(const std::string& root, const PossibleLosses& losses, const Inventory& after,
-                     const MoveSuggestions& news) {
-    record_deletions(root, losses, after, news);
-    for (const PossibleLosses::Entry* entry : losses.missing_from({.lost = news.lost}))
-      if (entry->may_be_lost()) losses_[root].push_back({entry->item.address, entry->reason()});
+  /// Returns those of the `possible` losses that need an answer. A changed call of a remote module
+  /// needs none, even if its outputs decide instances.
+  static std::vector<MoveWarning> at_risk(const PossibleLosses& possible, RootVersion last,
+                                          RootVersion next, const std::vector<MoveStatement>& moves,
+                                          PossibleLosses::State state,
+                                          const MoveSuggestions& news) {
+    const auto of = [&](const PossibleLosses& losses) {
+      std::vector<MoveWarning> out;
+      for (const PossibleLosses::Entry* entry : losses.missing_from({.lost = news.lost}))
+        if (entry->may_be_lost()) out.push_back({entry->item.address, entry->reason()});
+      return out;
+    };
+    if (of(possible).empty()) return {};
+    last.ignores_remote_inputs = next.ignores_remote_inputs = true;
+    return of(PossibleLosses(last, next, moves, state));
   }
 
   Deletions& deleted_in(const std::string& root, const std::string& former) {

@@ -49,11 +49,6 @@ class ProjectChange {
     note_changes(earlier_, next);
     note_changes(next, earlier_);
     changes_files_ = saved.is_changed_by(next, earlier_);
-    rewrites_configuration_ = std::ranges::any_of(earlier_, [&](const auto& file) {
-      const auto same = next.find(file.first);
-      return FileName(file.first).is_configuration() && !file.first.ends_with(moved_file) &&
-             (same == next.end() || same->second.text != file.second.text);
-    });
   }
 
   [[nodiscard]] ProjectVersion& before() noexcept { return before_; }
@@ -71,7 +66,7 @@ class ProjectChange {
     if (!last || !next) return;
     const UnchangedBlocks blocks(
         last.partial(), next.partial(),
-        {changes_other_files_, changed_roots_.size() > changed_roots_.count(root)},
+        {!other_changes_.empty(), changed_roots_.size() > changed_roots_.count(root)},
         std::move(named));
     before_.leave_out(root, blocks.in_before());
     after_.leave_out(root, blocks.in_after());
@@ -86,8 +81,17 @@ class ProjectChange {
 
   /// Returns the generated files of the earlier version.
   [[nodiscard]] const FileContents& earlier_files() const noexcept { return earlier_; }
-  /// Returns whether the save changes or removes a configuration file.
-  [[nodiscard]] bool rewrites_configuration() const noexcept { return rewrites_configuration_; }
+  /// Returns whether a root was saved before, and this save changes a file that may be its own.
+  [[nodiscard]] bool may_change(const std::string& root) const {
+    std::set<std::string> others;
+    for (const auto& [path, state] : after_.roots())
+      if (path != root && path != "." && !root.starts_with(path + '/')) others.insert(path);
+    return context_.saved.has_generated_in(root) &&
+           (changed_roots_.contains(root) ||
+            std::ranges::any_of(other_changes_,
+                                [&](const std::string& path) { return !is_in_any(path, others); }));
+  }
+
   /// Returns the other folders that have errors after the save, or call one that cannot be read.
   /// Each comes with the place of its first error, if it has one.
   [[nodiscard]] const std::map<std::string, std::string>& damaged() const noexcept {
@@ -104,7 +108,7 @@ class ProjectChange {
       const std::string folder = folder_of(path);
       if (!FileName(path).is_configuration() || !after_.roots().contains(folder) ||
           after_.files().is_called(folder)) {
-        changes_other_files_ = true;
+        other_changes_.insert(path);
       } else if (!path.ends_with(moved_file)) {
         changed_roots_.insert(folder);
       }
@@ -171,12 +175,11 @@ class ProjectChange {
   ProjectVersion after_;
   std::list<ProjectVersion> sides_{};
   bool changes_files_ = false;
-  /// The roots whose configurations change, and whether any other file does.
+  /// The roots whose configurations change, and the other files that do.
   std::set<std::string> changed_roots_{};
-  bool changes_other_files_ = false;
+  std::set<std::string> other_changes_{};
   ByRoot<std::set<std::string>> compared_{};
   std::map<std::string, std::string> damaged_{};
-  bool rewrites_configuration_ = false;
 };
 
 }  // namespace tfpp::detail

@@ -117,34 +117,16 @@ class Question {
         {RootAddress{loss.first, own.address}.text(), ": ", own.reason, more, own.scope_advice});
   }
 
-  /// Returns the words in which the two addresses of a move differ.
-  static std::pair<std::string, std::string> difference_of(const SuggestedMove& move) {
-    const auto is_in_word = [](std::string_view text, std::size_t at) {
-      return at < text.size() && is_letter_or_digit(text[at]);
-    };
-    std::string_view from = move.from;
-    std::string_view to = move.to;
-    auto start = static_cast<std::size_t>(std::ranges::mismatch(from, to).in1 - from.begin());
-    while (start != 0 && is_in_word(from, start - 1)) --start;
-    from.remove_prefix(start);
-    to.remove_prefix(start);
-    std::size_t end = 0;
-    while (end < (std::min)(from.size(), to.size()) &&
-           from[from.size() - end - 1] == to[to.size() - end - 1])
-      ++end;
-    while (end != 0 && is_in_word(from, from.size() - end)) --end;
-    return {std::string(from.substr(0, from.size() - end)),
-            std::string(to.substr(0, to.size() - end))};
-  }
-
   /// In a long list, the moves that replace the same words share a line.
   [[nodiscard]] std::vector<std::string> move_lines() const {
     std::map<std::pair<std::string, std::string>, std::vector<const Move*>> by_difference;
-    for (const Move& move : moves_) by_difference[difference_of(*move.second)].push_back(&move);
+    for (const Move& move : moves_)
+      by_difference[replaced_words(move.second->from, move.second->to)].push_back(&move);
     std::vector<std::string> out;
     std::set<std::string> advised;
     for (const Move& move : moves_) {
-      const auto& [words, all] = *by_difference.find(difference_of(*move.second));
+      const auto& [words, all] =
+          *by_difference.find(replaced_words(move.second->from, move.second->to));
       const bool is_group = moves_.size() >= AddressGroups::least_listed && all.size() > 1;
       if (is_group && all.front() != &move) continue;
       ProposedMove own = *move.second;
@@ -182,7 +164,8 @@ class Question {
     counts.reserve(types.size());
     for (const auto& [type, count] : types)
       counts.push_back(joined({std::to_string(count), " ", type}));
-    return joined({group.entry, " (", detail::listed(counts), ")"});
+    return joined({group.entry, " (", detail::listed(counts), ", such as ",
+                   listed[group.members.front()].text(), ")"});
   }
 
   /// Losses with one reason are grouped by patterns, and those of a renamed scope share a line.
@@ -232,14 +215,15 @@ class Question {
     std::set<std::string> objects;
     for (const auto& [root, move] : moves_)
       for (const std::string& object : move->objects) objects.insert(joined({root, ":", object}));
-    if (objects.size() > most_objects)
+    const auto is_hidden = [](const std::string& one) { return without_passwords(one) != one; };
+    if (objects.size() > most_objects || std::ranges::any_of(objects, is_hidden))
       return shown(
                  joined({"To destroy an object instead of moving it, accept the loss of its exact "
                          "address, such as ",
                          *objects.begin()})) +
              '\n';
     entries.insert(entries.begin(), objects.begin(), objects.end());
-    return joined({"If they are not renamed, and must be destroyed too, ",
+    return joined({"To destroy the objects that seem to be renamed, instead of moving them, ",
                    instruction({.losses = std::move(entries)}, command), "\n"});
   }
 

@@ -69,7 +69,7 @@ class RenameAdvice {
       out.reason += "; it may have become";
       for (const std::string& one : rename->candidates)
         out.reason.append(&one == &rename->candidates.front() ? " " : " or ").append(one);
-      out.reason += ", but the arguments do not show that";
+      out.reason += ", but nothing shows that";
     }
     return out;
   }

@@ -18,10 +18,13 @@ inline bool means_the_same(const Document& built, const std::string& path, const
   if (!file)
     return with_line_ends(saved.str(), "\n") ==
            text_in_syntax(built, {.override_file = true}, file_syntax(path));
-  const auto is_spelling = [](const Change& change) {
+  const auto is_spelling = [&](const Change& change) {
     // With schemas, a save adds the members that an object must have, and chooses blocks.
-    return (change.kind == ChangeKind::added && change.after == "null") ||
-           change.after == "block" || change.after == "argument";
+    if (change.after == "block" || change.after == "argument") return true;
+    const BlockView block = change.address.empty() ? BlockView() : built.find(change.address);
+    return change.kind == ChangeKind::added && change.after == "null" && block &&
+           block.row().content == grammar::Content::provider_schema &&
+           block.label(0) != data_resource_type && !change.path.starts_with("for_each");
   };
   return std::ranges::all_of(diff(built, file.partial(), {.comments = false}), is_spelling);
 }
