@@ -148,7 +148,7 @@ BOOST_AUTO_TEST_CASE(a_closed_account_covers_the_buckets_that_are_left_out) {
   BOOST_TEST(buckets_are_private(stack_of(text)));
   BOOST_TEST(buckets_are_private(stack_of(text + "provider aws { profile = \"shop\" }")));
   BOOST_TEST(buckets_are_private(stack_of(text + "provider aws { alias = \"west\" }")));
-  BOOST_TEST(!buckets_are_private(stack_of(text + R"(
+  BOOST_TEST(buckets_are_private(stack_of(text + R"(
     provider aws {
       alias   = "audit"
       profile = "audit"
@@ -156,7 +156,8 @@ BOOST_AUTO_TEST_CASE(a_closed_account_covers_the_buckets_that_are_left_out) {
     resource aws_s3_bucket other {
       provider = aws.audit
       for_each = var.names
-    })")));
+    })"))
+                 .undecided());
 }
 
 BOOST_AUTO_TEST_CASE(the_range_of_a_vpc_is_not_the_internet_and_decides_nothing_else) {

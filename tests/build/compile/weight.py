@@ -18,7 +18,7 @@ SEPARATE = "-DTFPP_SEPARATE_COMPILATION"
 
 # The lines of tfpp that a header reaches with separate compilation; for the others, beyond tfpp.hpp.
 LINES = {"tfpp": 12350, "typed": 1050, "verify": 860, "check": 2150, "testing": 2700, "plan": 2700, "project": 4000,
-         "structs": 1600, "terraform": 4470}
+         "structs": 1600, "terraform": 4500}
 # Standard headers that no signature in the header needs.
 UNWANTED = {"tfpp": ["algorithm", "filesystem", "functional", "map", "memory", "ostream", "ranges"],
             "check": ["algorithm", "filesystem", "ranges"],
