@@ -49,6 +49,28 @@ BOOST_AUTO_TEST_CASE(the_sensitive_input_of_an_installed_module_is_hidden) {
              damaged.out);
 }
 
+BOOST_AUTO_TEST_CASE(a_secret_behind_two_installed_modules_is_hidden) {
+  const Sandbox box(Files{
+      {"old/main.tf", ""},
+      {"new/main.tf", "module a {\nsource = \"x/a/aws\"\npin = \"hunter\"\nsize = 3\n}\n"},
+      {"new/.terraform/modules/modules.json", R"({"Modules": [
+         {"Key": "a", "Source": "x/a/aws", "Version": "1.0.0", "Dir": ".terraform/modules/a"},
+         {"Key": "a.b", "Source": "x/b/aws", "Version": "1.0.0", "Dir": ".terraform/modules/b"}]})"},
+      {"new/.terraform/modules/a/main.tf",
+       "variable pin {}\nvariable size {}\nmodule b {\nsource = \"x/b/aws\"\ncode = var.pin\n}\n"},
+      {"new/.terraform/modules/b/main.tf",
+       "variable code { sensitive = true }\nmodule a {\nsource = \"x/a/aws\"\nsize = 1\n}\n"}});
+  const std::string report = box.run("tfpp diff old new").out;
+  BOOST_TEST((has(report, "size: 3") && !has(report, "hunter")), report);
+}
+
+BOOST_AUTO_TEST_CASE(formatting_hides_what_a_report_hides) {
+  const Sandbox box(
+      Files{{"main.tf", "resource azurerm_key_vault_secret a {\nvalue=\"hunter\"\n}\n"}});
+  const std::string lines = box.run("tfpp fmt --diff .").out;
+  BOOST_TEST((has(lines, "main.tf") && !has(lines, "hunter")), lines);
+}
+
 BOOST_AUTO_TEST_CASE(schemas_in_the_directory_only_hide_more) {
   const Sandbox box(with_schemas());
   const ProcessResult without = box.run("tfpp diff old new");

@@ -95,28 +95,53 @@ To take them along, create a project: tfpp init PROJECT --from .
 )");
 }
 
-BOOST_AUTO_TEST_CASE(diff_says_what_it_does_not_cover_and_keeps_its_status) {
+BOOST_AUTO_TEST_CASE(diff_compares_the_modules_and_files_that_a_configuration_reads) {
   const Sandbox box(tree());
-  const auto notes = [&](const std::string& change) {
+  const auto report = [&](const std::string& change) {
     const ProcessResult result =
         box.run("rm -rf new; cp -r old new; " + change + "; tfpp diff old new");
-    BOOST_TEST(result.status == 0, change);
-    BOOST_TEST(result.out == "");
-    return result.err;
+    BOOST_TEST(result.status == (result.out.empty() ? 0 : 1), change);
+    BOOST_TEST(result.err == "");
+    return result.out;
   };
-  BOOST_TEST(
-      notes("true") ==
-      "note: 2 modules and files that the configuration reads have the same bytes on both sides\n");
-  BOOST_TEST(notes("echo > new/t/motd.tftpl") ==
-             R"(note: the result does not cover these modules and files:
-  t/motd.tftpl (old/main.tf:3) differs
-note: 1 more module or file that the configuration reads has the same bytes on both sides
-)");
-  BOOST_TEST(count_of(notes("rm -r new/t new/child"), ") is missing at new/") == 2U);
-  const std::string changed = notes("echo hunter2 | tee new/child/own.txt > new/t/motd.tftpl");
-  BOOST_TEST(has(changed, "t/motd.tftpl (old/main.tf:3) differs\n"), changed);
-  BOOST_TEST(has(changed, "run tfpp diff old/child new/child\n"), changed);
-  BOOST_TEST((!has(changed, "hunter2") && !has(changed, "hello")), changed);
+  BOOST_TEST(report("echo > new/child/README.md") == "");
+  BOOST_TEST(report("echo hunter2 > new/t/motd.tftpl") == "~ file t/motd.tftpl\n");
+  BOOST_TEST(report("echo hunter2 > new/child/own.txt") == "~ file child/own.txt\n");
+  BOOST_TEST(report("echo 'resource t a {}' > new/child/more.tf") ==
+             "~ directory child\n    + t.a\n");
+  BOOST_TEST(has(report("rm -r new/t new/child"), "- file t/motd.tftpl\n"));
+}
+
+BOOST_AUTO_TEST_CASE(diff_resolves_paths_as_terraform_does) {
+  const Sandbox box(
+      Files{{"old/main.tf", "module m { source = \"./m\" }\nlocals { a = file(var.a) }"},
+            {"old/m/main.tf", R"(locals { a = file("m/a.txt") })"},
+            {"old/m/a.txt", "a"},
+            {"old/b.txt", "b"}});
+  const ProcessResult result = box.run(
+      "cp -r old new; echo >>new/main.tf; echo >new/m/a.txt; echo >new/b.txt; echo >new/c;"
+      "tfpp diff old new");
+  BOOST_TEST(result.out == "~ file b.txt\n~ file m/a.txt\n");
+}
+
+BOOST_AUTO_TEST_CASE(a_recursive_diff_prints_a_change_of_several_roots_once) {
+  const auto queues = [](const std::string& size) {
+    std::string text;
+    for (const char name : std::string("abcdef"))
+      text += std::string("resource t ") + name + " { size = " + size + " }\n";
+    return text;
+  };
+  const Sandbox box(Files{{"old/dev/main.tf", queues("1")},
+                          {"old/prod/main.tf", queues("1")},
+                          {"old/gone/main.tf", "resource t_db x {}"},
+                          {"new/dev/main.tf", queues("2")},
+                          {"new/prod/main.tf", queues("2")}});
+  const ProcessResult result = box.run("tfpp diff -r old new");
+  BOOST_TEST(result.status == 1);
+  BOOST_TEST(result.out.starts_with(
+                 "~ directory gone\n    - t_db.x\n~ size: 1 -> 2 in 12 blocks:\n    dev, prod:\n"),
+             result.out);
+  BOOST_TEST(box.run("cp -r new same; tfpp diff -r new/ same").status == 0);
 }
 
 BOOST_AUTO_TEST_CASE(diff_has_no_note_if_nothing_else_can_differ) {

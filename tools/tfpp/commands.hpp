@@ -107,6 +107,7 @@ struct DiffArguments {
   bool without_comments = false;
   bool shows_sensitive = false;
   bool only_addresses = false;
+  bool recursive = false;
   std::vector<std::string> schemas{};
   std::string target{};
 };

@@ -74,7 +74,8 @@ class ConversionInput {
   void note_left_behind(const std::optional<std::string>& output, std::string_view remedy) const {
     std::vector<std::string> names;
     for (const NeededPath& needed : needed_)
-      if (!output || !is_in(*output, needed)) names.push_back(needed.description(directory_));
+      if (!needed.is_in_called_module && (!output || !is_in(*output, needed)))
+        names.push_back(needed.description(directory_));
     for (const std::string& name : unread_)
       if (!output || files_at(filesystem_path(*output) / filesystem_path(name), {}).empty())
         names.push_back(name);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "commands.hpp"
+#include "compared_side.hpp"
 #include "module_tree.hpp"
 #include "moved_comments.hpp"
 #include "needed_files.hpp"
@@ -16,6 +17,7 @@
 #include <tfpp/impl/project/save/folder_secrets.hpp>
 #include <tfpp/load_directory.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
@@ -30,94 +32,6 @@
 namespace tfpp_command {
 
 namespace {
-
-/// A file of a directory that is not a part of the module's merged configuration.
-struct SeparateFile {
-  /// Relative to the directory.
-  std::string name{};
-  std::string path{};
-  /// False for a file that is read only on request, such as `prod.tfvars`.
-  bool is_automatic = true;
-};
-
-/// One of the two things to compare.
-struct ComparedSide {
-  tfpp::Document configuration{};
-  /// By the name in native syntax, so that a converted file meets its original.
-  std::map<std::string, std::vector<SeparateFile>> separate{};
-  bool is_directory = false;
-  bool has_files = true;
-  /// Whether the configuration has a file in native syntax, where comments stand beside items.
-  bool is_native = false;
-  /// What the paths in the configuration are relative to.
-  std::string directory{};
-  std::vector<NeededPath> needed{};
-  /// The comments outside blocks, with their files. The merged configuration has none of them.
-  std::multimap<std::string, std::string> file_comments{};
-};
-
-bool is_native(const tfpp::Document& file) {
-  return tfpp::detail::DocumentAccess::source(file).syntax == tfpp::Syntax::native;
-}
-
-/// Returns the comments at the top of a file, and those between its blocks.
-std::vector<std::string> comments_outside_blocks(const tfpp::Document& file) {
-  std::vector<std::string> comments = file.comments();
-  tfpp::detail::tree_of(file).for_each(
-      [&](std::size_t at) {
-        const auto comment = tfpp::detail::tape_of(file).cursor<tfpp::detail::CommentRef>(at);
-        if (!comment.value()) comments.emplace_back(comment.text());
-      },
-      [](std::uint32_t /*entry*/) {});
-  return comments;
-}
-
-ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>& target,
-                     const tfpp::Schemas* schemas, ErrorText errors) {
-  if (!is_directory_path(path)) {
-    ComparedSide file{.configuration = valid_file(path, target, schemas, errors),
-                      .directory = folder_of_file(path)};
-    file.is_native = is_native(file.configuration);
-    file.needed = needed_paths_of_file(path, file.configuration, schemas);
-    return file;
-  }
-  tfpp::LoadedDirectory loaded = valid_module(path, target, schemas, errors);
-  std::vector<NeededPath> needed = needed_paths_of_tree(loaded, schemas);
-  std::set<std::string> read;
-  bool has_native_file = false;
-  std::multimap<std::string, std::string> comments;
-  for (const tfpp::LoadedFile& file : loaded.files()) {
-    read.insert(file.path);
-    if (file.document.kind() != tfpp::FileKind::configuration) continue;
-    has_native_file = has_native_file || is_native(file.document);
-    for (const std::string& comment : comments_outside_blocks(file.document))
-      for (const std::string_view line : tfpp::detail::text::lines_of(comment))
-        comments.emplace(tfpp::detail::text::without_newline(line), file.path);
-  }
-  std::set<std::string> all = read;
-  for (std::string& file : terraform_files(path, false)) all.insert(std::move(file));
-  if (const std::string tests = path_below(path, "tests"); is_directory_path(tests)) {
-    for (std::string& file : terraform_files(tests, false))
-      if (!tfpp::detail::FileName(file).is_configuration()) all.insert(std::move(file));
-  }
-  ComparedSide out{
-      std::move(loaded).partial(), {}, true, !all.empty(), has_native_file, path, std::move(needed),
-      std::move(comments)};
-  // The headers are compared separately, so that the order of the files does not matter.
-  out.configuration.erase_comments();
-  for (const std::string& file : all) {
-    const std::string relative = file.substr(path_below(path, "").size());
-    const tfpp::detail::FileName name(relative);
-    if (name.is_configuration() && read.contains(file)) continue;
-    if (tfpp::detail::system::type_of(file) == tfpp::detail::system::FileType::other)
-      throw CommandError("cannot read " + file + ": it is not a regular file");
-    const bool is_automatic = read.contains(file) || !(tfpp::detail::holds_values(name.kind) ||
-                                                       name.kind == tfpp::FileKind::mock);
-    out.separate[tfpp::detail::joined({name.stem, name.suffixes->native})].push_back(
-        {relative, file, is_automatic});
-  }
-  return out;
-}
 
 /// How to compare, and what to hide.
 struct Comparison : tfpp::DiffOptions {
@@ -224,6 +138,12 @@ void note_lone_comments(const ComparedSide& side, const ComparedSide& other) {
                               " of the comment lines outside the blocks of " + file);
 }
 
+/// Returns what the report calls a path that starts at `folder`.
+std::string name_in(const std::string& folder, const std::string& path) {
+  using tfpp::detail::filesystem_path;
+  return tfpp::PathText((filesystem_path(folder) / filesystem_path(path)).lexically_normal());
+}
+
 void add_changes(Report& report, const SeparateFile& before, const SeparateFile& after,
                  Comparison& options) {
   // A file that the module does not need may be invalid without harm.
@@ -233,7 +153,8 @@ void add_changes(Report& report, const SeparateFile& before, const SeparateFile&
   const tfpp::Document new_file =
       valid_file(after.path, {}, options.hiding_schemas, options.errors());
   add_file_report(report, after.name, changes_between(old_file, new_file, options));
-  if (options.comments && !options.only_addresses && is_native(old_file) && is_native(new_file))
+  if (options.comments && !options.only_addresses && is_native_file(old_file) &&
+      is_native_file(new_file))
     note_moved_comments(old_file, new_file);
 }
 
@@ -247,8 +168,12 @@ void add_lone_file(Report& report, char sign, const SeparateFile& file) {
   }
 }
 
+/// @param folder What the report calls the directory, or nothing.
 void add_separate_files(Report& report, ComparedSide& before, ComparedSide& after,
-                        Comparison& options) {
+                        const std::string& folder, Comparison& options) {
+  for (ComparedSide* side : {&before, &after})
+    for (auto& [key, files] : side->separate)
+      for (SeparateFile& file : files) file.name = name_in(folder, file.name);
   for (const auto& entry : after.separate) before.separate.try_emplace(entry.first);
   for (const auto& [key, old_files] : before.separate) {
     // A single file stands for a module's configuration only.
@@ -266,76 +191,142 @@ void add_separate_files(Report& report, ComparedSide& before, ComparedSide& afte
   }
 }
 
-/// Says how the two versions of a needed path relate, without showing any content. The result
-/// is empty if they have the same bytes.
-std::string state_of(const NeededPath& needed, const std::filesystem::path& before,
-                     const std::filesystem::path& after) {
-  const auto text = [](const std::filesystem::path& path) {
-    return std::string(tfpp::PathText(path));
+/// Returns the sign for each file of a needed path that differs, by its name below that path.
+std::map<std::string, char> differing_files(const NeededPath& needed,
+                                            const std::filesystem::path& before,
+                                            const std::filesystem::path& after) {
+  const auto text = [](const std::filesystem::path& path, const std::string& name) {
+    return read_text(tfpp::PathText(name.empty() ? path : path / filesystem_path(name)));
   };
-  const std::set<std::string> old_files = files_at(before, needed.pattern);
-  const std::set<std::string> new_files = files_at(after, needed.pattern);
-  if (old_files.empty() && new_files.empty()) return "is missing on both sides";
-  if (old_files.empty() || new_files.empty())
-    return "is missing at " + text(old_files.empty() ? before : after);
-  bool is_same = old_files == new_files;
-  for (auto name = old_files.begin(); is_same && name != old_files.end(); ++name) {
-    int errors[2] = {};
-    const auto read = [&](const std::filesystem::path& path, int& error) {
-      return tfpp::detail::read_file(
-          text(name->empty() ? path : path / tfpp::detail::filesystem_path(*name)), error);
-    };
-    is_same = read(before, errors[0]) == read(after, errors[1]);
-    if (errors[0] != 0 || errors[1] != 0) return "cannot be read";
+  std::map<std::string, char> signs;
+  for (const std::string& name : files_at(before, needed.pattern)) signs[name] = '-';
+  for (const std::string& name : files_at(after, needed.pattern)) {
+    if (signs.try_emplace(name, '+').second) continue;
+    signs[name] = '~';
+    if (text(before, name) == text(after, name)) signs.erase(name);
   }
-  if (is_same) return {};
-  if (!needed.is_module || !needed.pattern.empty()) return "differs";
-  return "has other bytes; to compare by meaning, run tfpp diff " +
-         tfpp::detail::shell_word(text(before)) + ' ' + tfpp::detail::shell_word(text(after));
+  return signs;
 }
 
-/// Names the modules and files that either side needs, which the result does not cover.
-/// @param only_places Whether to leave out their paths, which are values of arguments.
-void note_needed_paths(const ComparedSide& before, const ComparedSide& after, bool only_places) {
-  std::set<std::pair<std::filesystem::path, std::string>> seen;
-  std::string lines;
-  std::size_t same = 0;
-  for (const ComparedSide* side : {&before, &after}) {
-    for (const NeededPath& needed : side->needed) {
-      const std::filesystem::path relative = needed.relative_to(side->directory);
-      const auto in = [&](const ComparedSide& one) {
-        return tfpp::detail::filesystem_path(tfpp::detail::ModuleFolders::path_of(
-            one.directory, std::string(tfpp::PathText(relative))));
-      };
-      const auto identity = [&](const ComparedSide& one) {
-        return identity_of(tfpp::PathText(in(one)));
-      };
-      // What both sides share cannot differ.
-      if (!seen.emplace(relative, needed.pattern).second || identity(before) == identity(after))
-        continue;
-      const std::string state = needed.is_unknown(side->directory)
-                                    ? "was not looked up"
-                                    : state_of(needed, in(before), in(after));
-      if (state.empty()) {
-        ++same;
-      } else if (only_places) {
-        lines += std::string(needed.is_module ? "  the module in " : "  the file in ") +
-                 tfpp::detail::text::printable(needed.place) + " differs or was not found\n";
-      } else {
-        lines += "  " +
-                 tfpp::detail::printable_line(needed.description(side->directory) + ' ' + state) +
-                 '\n';
+/// Compares pairs of modules or files, with the local modules and the files that they read.
+class TreeComparison {
+ public:
+  /// @param options Must outlive this object.
+  TreeComparison(Comparison& options, const std::optional<tfpp::Target>& target)
+      : options_(options), target_(target) {}
+
+  [[nodiscard]] const Report& report() const noexcept { return report_; }
+
+  /// Compares the modules in two directories and below them, by their paths.
+  void add_trees(const std::string& before, const std::string& after) {
+    std::set<std::string> names;
+    for (const std::string& top : {before, after}) {
+      if (!is_directory_path(top))
+        throw CommandError("--recursive needs two directories, but " + top + " is none");
+      for (const std::string& path : module_directories(top)) {
+        if (!terraform_files(path, false).empty())
+          names.insert(tfpp::PathText(tfpp::detail::filesystem_path(path).lexically_relative(
+              tfpp::detail::filesystem_path(top))));
       }
     }
+    if (names.empty()) throw CommandError(no_module_text(after));
+    for (const std::string& name : names)
+      add(path_below(before, name), path_below(after, name), name);
   }
-  if (!lines.empty())
-    print_lines(std::cerr, "note: the result does not cover these modules and files:\n" + lines);
-  if (same == 0) return;
-  print_line(std::cerr, "note: " + std::to_string(same) + (lines.empty() ? "" : " more") +
-                            (same == 1 ? " module or file that the configuration reads has"
-                                       : " modules and files that the configuration reads have") +
-                            " the same bytes on both sides");
-}
+
+  /// @param name What the report calls the module. It is empty for the one that the user has named.
+  void add(const std::string& old_path, const std::string& new_path, const std::string& name,
+           bool is_called = false) {
+    if (!seen_.insert(identity_of(old_path) + '\n' + identity_of(new_path)).second) return;
+    ComparedSide before = side(old_path, name);
+    ComparedSide after = side(new_path, name);
+    if (!before.has_files && !after.has_files && name.empty()) {
+      print_failure(CommandError(no_module_text(old_path)));
+      throw CommandError(no_module_text(new_path));
+    }
+    for (const std::string& path : {old_path, new_path}) {
+      if (!name.empty() && !is_directory_path(path)) continue;
+      options_.path = is_directory_path(path) ? path_below(path, "main.tf") : path;
+      options_.secrets.add_module_of(tfpp::detail::filesystem_path(options_.path));
+      options_.declared_secrets.add_module_of(tfpp::detail::filesystem_path(options_.path));
+    }
+    add_configuration(changes_between(before.configuration, after.configuration, options_), name);
+    add_separate_files(report_, before, after, name, options_);
+    if (options_.comments && !options_.only_addresses && before.is_native && after.is_native)
+      note_moved_comments(before.configuration, after.configuration);
+    if (options_.comments && before.is_directory && after.is_directory && before.has_files &&
+        after.has_files) {
+      note_lone_comments(before, after);
+      note_lone_comments(after, before);
+    }
+    // The root's list has the paths of all modules below it, as Terraform resolves them.
+    if (is_called) return;
+    for (const ComparedSide* one : {&before, &after})
+      for (const NeededPath& needed : one->needed) add_needed(needed, *one, before, after, name);
+  }
+
+ private:
+  /// A module that one side lacks counts as empty there.
+  [[nodiscard]] ComparedSide side(const std::string& path, const std::string& name) const {
+    if (!name.empty() && !is_directory_path(path))
+      return {.is_directory = true, .has_files = false, .directory = path};
+    return side_at(path, target_, options_.hiding_schemas, options_.errors());
+  }
+
+  void add_configuration(Report changes, const std::string& name) {
+    const std::size_t first = report_.size();
+    if (name.empty()) {
+      report_.insert(report_.end(), changes.begin(), changes.end());
+      return;
+    }
+    add_file_report(report_, name, std::move(changes));
+    for (std::size_t i = first; i < report_.size(); ++i)
+      report_[i].heading = "~ directory " + tfpp::detail::text::printable(name) + '\n';
+  }
+
+  void add_needed(const NeededPath& needed, const ComparedSide& owner, const ComparedSide& before,
+                  const ComparedSide& after, const std::string& folder) {
+    const std::string relative = tfpp::PathText(needed.relative_to(owner.directory));
+    const std::string old_path = tfpp::detail::ModuleFolders::path_of(before.directory, relative);
+    const std::string new_path = tfpp::detail::ModuleFolders::path_of(after.directory, relative);
+    // What both sides share cannot differ.
+    if (identity_of(old_path) == identity_of(new_path) ||
+        !needed_.emplace(identity_of(new_path), needed.pattern).second)
+      return;
+    // A path is the value of an argument.
+    const std::string place = "named in " + needed.place;
+    const std::string name = options_.only_addresses ? place : name_in(folder, relative);
+    if (needed.is_module && needed.pattern.empty())
+      return add(old_path, new_path, name, /*is_called=*/true);
+    const bool is_unknown = needed.is_unknown(owner.directory);
+    if (is_unknown) {
+      print_line(std::cerr,
+                 "note: the path in " + needed.place +
+                     " is computed, so all files that both directories have were compared");
+    }
+    for (const auto& [file, sign] :
+         differing_files(needed, filesystem_path(old_path), filesystem_path(new_path))) {
+      const std::string path = file.empty() ? new_path : path_below(new_path, file);
+      // A pattern may also match the files that are compared by their meaning.
+      const bool is_compared = !needed.is_module && !needed.pattern.empty() &&
+                               tfpp::detail::FileName(file).suffixes != nullptr;
+      if (is_compared || (is_unknown && sign != '~') || !files_.insert(identity_of(path)).second)
+        continue;
+      const std::string shown =
+          file.empty() || options_.only_addresses ? name : name_in(name, file);
+      report_.push_back({.text = sign + (" file " + tfpp::detail::text::printable(shown)) + '\n'});
+    }
+  }
+
+  Comparison& options_;
+  std::optional<tfpp::Target> target_;
+  Report report_{};
+  /// The pairs of modules, and the needed paths with their patterns, that have been compared.
+  std::set<std::string> seen_{};
+  std::set<std::pair<std::string, std::string>> needed_{};
+  /// The other files that the report lists.
+  std::set<std::string> files_{};
+};
 
 }  // namespace
 
@@ -355,33 +346,20 @@ Exit diff(const DiffArguments& arguments) {
     options.secrets.keep_guesses();
     options.declared_secrets.keep_guesses();
   }
-  ComparedSide before = side_at(arguments.before, target, options.hiding_schemas, options.errors());
-  ComparedSide after = side_at(arguments.after, target, options.hiding_schemas, options.errors());
-  if (!before.has_files && !after.has_files) {
-    print_failure(CommandError(no_module_text(arguments.before)));
-    throw CommandError(no_module_text(arguments.after));
+  TreeComparison trees(options, target);
+  if (arguments.recursive) {
+    trees.add_trees(arguments.before, arguments.after);
+  } else {
+    trees.add(arguments.before, arguments.after, {});
   }
-  for (const std::string& path : {arguments.before, arguments.after}) {
-    options.path = is_directory_path(path) ? path_below(path, "main.tf") : path;
-    options.secrets.add_module_of(tfpp::detail::filesystem_path(options.path));
-    options.declared_secrets.add_module_of(tfpp::detail::filesystem_path(options.path));
-  }
-  Report report = changes_between(before.configuration, after.configuration, options);
-  add_separate_files(report, before, after, options);
+  const Report& report = trees.report();
   print_changes(std::cout, report_lines(report));
-  if (options.comments && !options.only_addresses && before.is_native && after.is_native)
-    note_moved_comments(before.configuration, after.configuration);
-  if (options.comments && before.is_directory && after.is_directory) {
-    note_lone_comments(before, after);
-    note_lone_comments(after, before);
-  }
   if (options.hides_undeclared_inputs) {
     print_line(
         std::cerr,
         "note: some values are hidden because a module, or a variable's declaration, is missing. "
         "The variables that receive them may be sensitive. To see them, add --show-sensitive.");
   }
-  note_needed_paths(before, after, options.only_addresses);
   return report.empty() ? Exit::clean : Exit::found;
 }
 

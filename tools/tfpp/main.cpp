@@ -295,6 +295,7 @@ struct CommandLine {
     diff = app.add_subcommand("diff", "Compare two configurations, ignoring formatting");
     diff->add_option("before", diff_arguments.before, "File or directory")->required();
     diff->add_option("after", diff_arguments.after, "File or directory")->required();
+    diff->add_flag("-r,--recursive", diff_arguments.recursive, "Also compare subdirectories");
     diff->add_flag("--no-comments", diff_arguments.without_comments, "Ignore comments");
     CLI::Option* const shows_sensitive =
         diff->add_flag("--show-sensitive", diff_arguments.shows_sensitive, "Show secrets too");

@@ -2,6 +2,7 @@
 #include "module_tree.hpp"
 
 #include "directories.hpp"
+#include <tfpp/impl/check/module/call_graph.hpp>
 #include <tfpp/impl/check/module/computed_sources.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
@@ -18,169 +19,152 @@ namespace {
 
 using tfpp::detail::ModuleFolders;
 
-/// The calls among local modules, including those outside the given directories.
-class CallGraph {
+/// Finds the role of each module from the calls, including those outside the given directories.
+class ModuleRoles {
  public:
-  CallGraph(const std::vector<std::string>& directories,
-            const std::optional<tfpp::Target>& target) {
-    for (const std::string& directory : directories) index_of(directory);
-    given_ = nodes_.size();
-    load_from(0, target);
-    const std::size_t loaded = nodes_.size();
-    const std::vector<bool> is_candidate = callers_of_computed_sources();
-    for (std::size_t i = 0; i < given_; ++i)
-      if (is_candidate[i] && !nodes_[i].is_called) follow_computed_sources(i, target);
-    load_from(loaded, target);
-    for (const GraphNode& node : nodes_) {
-      for (const std::size_t called : node.computed_calls) nodes_[called].is_called = true;
-      for (const std::size_t called : node.possible_calls) nodes_[called].is_called = true;
+  ModuleRoles(const std::vector<std::string>& directories,
+              const std::optional<tfpp::Target>& target)
+      : target_(target) {
+    for (const std::string& directory : directories) {
+      const std::size_t known = nodes_.size();
+      std::string key = key_of(directory);
+      if (nodes_.size() != known) given_.push_back(std::move(key));
     }
+    const auto read = [this](const std::string& key) { return load(key); };
+    for (const std::string& key : given_) graph_.add_from(key, read);
+    const Modules candidates = graph_.with_callers(with_computed_source_);
+    for (const std::string& key : given_)
+      if (candidates.contains(key) && !graph_.is_called(key)) follow_computed_sources(key);
+    for (const std::string& key : indirectly_called_) graph_.add_from(key, read);
   }
 
   [[nodiscard]] std::vector<TreeModule> modules() && {
-    for (std::size_t i = 0; i < given_; ++i)
-      if (!nodes_[i].is_called) make_root(i);
-    for (std::size_t i = 0; i < given_; ++i)
-      if (!nodes_[i].is_reached) make_root(i);
+    for (const std::string& key : given_)
+      if (!graph_.is_called(key) && !indirectly_called_.contains(key)) make_root(key);
+    for (const std::string& key : given_)
+      if (!nodes_.at(key).is_reached) make_root(key);
     std::vector<TreeModule> out;
-    out.reserve(given_);
-    for (std::size_t i = 0; i < given_; ++i) out.push_back(std::move(nodes_[i].module));
+    out.reserve(given_.size());
+    for (const std::string& key : given_) out.push_back(std::move(nodes_.at(key).module));
     return out;
   }
 
  private:
-  struct GraphNode {
+  using Modules = tfpp::detail::CallGraph::Modules;
+
+  struct Node {
     TreeModule module;
-    std::vector<std::size_t> calls{};
     /// The modules that computed sources, here or below, name if this module is the root.
-    std::vector<std::size_t> computed_calls{};
+    Modules computed_calls{};
     /// The modules whose path begins as an unknown source does.
-    std::vector<std::size_t> possible_calls{};
-    bool has_computed_source = false;
+    Modules possible_calls{};
     bool loads = true;
-    bool is_called = false;
     bool is_reached = false;
   };
 
-  std::size_t index_of(const std::string& directory) {
-    const auto [at, is_new] = indexes_.try_emplace(identity_of(directory), nodes_.size());
-    if (is_new) nodes_.push_back({{directory}});
-    return at->second;
+  std::string key_of(const std::string& directory) {
+    return nodes_.try_emplace(identity_of(directory), Node{{directory}}).first->first;
   }
 
-  void load_from(std::size_t first, const std::optional<tfpp::Target>& target) {
-    // Loading a module can append to `nodes_`.
-    for (std::size_t i = first; i < nodes_.size(); ++i) load(i, target);
-  }
-
-  void load(std::size_t index, const std::optional<tfpp::Target>& target) {
+  Modules load(const std::string& key) {
+    Node& node = nodes_.at(key);
     const tfpp::LoadedDirectory loaded =
-        tfpp::load_directory(nodes_[index].module.directory, {.target = target});
-    nodes_[index].loads = static_cast<bool>(loaded);
+        tfpp::load_directory(node.module.directory, {.target = target_});
+    node.loads = static_cast<bool>(loaded);
     for (const tfpp::LoadedFile& file : loaded.files()) {
       if (file.document.kind() != tfpp::FileKind::configuration)
-        nodes_[index].module.has_files_of_a_root = true;
+        node.module.has_files_of_a_root = true;
     }
+    Modules called;
     for (const tfpp::BlockView& call : loaded.partial().blocks("module")) {
       if (const tfpp::ValueReader value = call.get("source");
           value.exists() && tfpp::detail::may_refer_to_anything(tfpp::detail::node_of(value)))
-        nodes_[index].has_computed_source = true;
-      const std::string source = call.get("source").try_as<std::string>().value_or("");
-      if (!tfpp::detail::is_local_source(source)) continue;
-      const std::string path = ModuleFolders::path_of(loaded.path(), source);
-      if (!is_directory_path(path)) continue;
-      const std::size_t called = index_of(path);
-      nodes_[index].calls.push_back(called);
-      nodes_[called].is_called = true;
+        with_computed_source_.insert(key);
+      add_local(loaded.path(), call.get("source").try_as<std::string>().value_or(""), called);
     }
+    return called;
   }
 
-  /// Returns for each module whether it, or a module below it, may have a computed source.
-  [[nodiscard]] std::vector<bool> callers_of_computed_sources() const {
-    std::vector<std::vector<std::size_t>> callers(nodes_.size());
-    std::vector<std::size_t> pending;
-    for (std::size_t i = 0; i < nodes_.size(); ++i) {
-      for (const std::size_t called : nodes_[i].calls) callers[called].push_back(i);
-      if (nodes_[i].has_computed_source) pending.push_back(i);
-    }
-    std::vector<bool> found(nodes_.size());
-    while (!pending.empty()) {
-      const std::size_t index = pending.back();
-      pending.pop_back();
-      if (!found[index])
-        pending.insert(pending.end(), callers[index].begin(), callers[index].end());
-      found[index] = true;
-    }
-    return found;
+  void add_local(const std::string& from, const std::string& source, Modules& called) {
+    if (!tfpp::detail::is_local_source(source)) return;
+    const std::string path = ModuleFolders::path_of(from, source);
+    if (is_directory_path(path)) called.insert(key_of(path));
   }
 
-  void follow_computed_sources(std::size_t root, const std::optional<tfpp::Target>& target) {
+  void follow_computed_sources(const std::string& key) {
+    Node& root = nodes_.at(key);
     const tfpp::LoadedDirectory loaded =
-        tfpp::load_directory(nodes_[root].module.directory, {.target = target});
-    const tfpp::detail::CheckedModule module = tfpp::detail::checked_module(loaded, target);
+        tfpp::load_directory(root.module.directory, {.target = target_});
+    const tfpp::detail::CheckedModule module = tfpp::detail::checked_module(loaded, target_);
     ModuleFolders folders(module);
     tfpp::detail::ComputedSourceWalk(folders).run(module);
     for (const auto& [call, source] : folders.computed_sources()) {
       const auto& [caller, name] = call;
-      for (const std::string& text : source.texts) {
-        const std::string path = ModuleFolders::path_of(caller->folder(), text);
-        if (!tfpp::detail::is_local_source(text) || !is_directory_path(path)) continue;
-        const std::size_t called = index_of(path);
-        if (called != root) nodes_[root].computed_calls.push_back(called);
-      }
+      for (const std::string& text : source.texts)
+        add_local(caller->folder(), text, root.computed_calls);
       if (!source.has_unknown) continue;
-      add_possible_calls(root, caller->folder(),
-                         tfpp::detail::local_source_path(tfpp::detail::literal_start_of(
-                             caller->find("module", {name}).get("source"))));
+      add_possible(caller->folder(),
+                   tfpp::detail::local_source_path(tfpp::detail::literal_start_of(
+                       caller->find("module", {name}).get("source"))),
+                   root.possible_calls);
+    }
+    for (Modules* called : {&root.computed_calls, &root.possible_calls}) {
+      called->erase(key);
+      indirectly_called_.insert(called->begin(), called->end());
     }
   }
 
-  void add_possible_calls(std::size_t root, const std::string& from, const std::string& start) {
+  void add_possible(const std::string& from, const std::string& start, Modules& called) const {
     if (!tfpp::detail::is_local_source(start)) return;
     const std::size_t name = start.rfind('/') + 1;
     const std::filesystem::path parent = tfpp::detail::filesystem_path(
         identity_of(ModuleFolders::path_of(from, start.substr(0, name))));
     const std::string prefix =
         tfpp::PathText(parent / tfpp::detail::filesystem_path(start.substr(name)));
-    for (auto at = indexes_.lower_bound(prefix);
-         at != indexes_.end() && at->first.starts_with(prefix); ++at)
-      if (at->second != root) nodes_[root].possible_calls.push_back(at->second);
+    for (auto at = nodes_.lower_bound(prefix); at != nodes_.end() && at->first.starts_with(prefix);
+         ++at)
+      called.insert(at->first);
   }
 
-  void make_root(std::size_t root) {
-    nodes_[root].is_reached = nodes_[root].module.is_checked_by_root = true;
-    for (std::vector<std::size_t> pending{root}; !pending.empty();) {
-      const GraphNode& caller = nodes_[pending.back()];
+  void make_root(const std::string& root_key) {
+    Node& root = nodes_.at(root_key);
+    root.is_reached = root.module.is_checked_by_root = true;
+    for (std::vector<std::string> pending{root_key}; !pending.empty();) {
+      const std::string key = std::move(pending.back());
       pending.pop_back();
-      const auto reach = [&](const std::vector<std::size_t>& calls, bool is_followed) {
+      const Node& caller = nodes_.at(key);
+      const auto reach = [&](const Modules& calls, bool is_followed) {
         const bool is_checked = is_followed && caller.module.is_checked_by_root && caller.loads;
-        for (const std::size_t index : calls) {
-          GraphNode& called = nodes_[index];
+        for (const std::string& called_key : calls) {
+          Node& called = nodes_.at(called_key);
           if (called.is_reached && (called.module.is_checked_by_root || !is_checked)) continue;
           called.is_reached = true;
-          called.module.root = nodes_[root].module.directory;
+          called.module.root = root.module.directory;
           called.module.is_checked_by_root = is_checked;
-          pending.push_back(index);
+          pending.push_back(called_key);
         }
       };
-      reach(caller.calls, true);
+      reach(graph_.calls_of(key), true);
       // The root's values may differ from the defaults of a module that it calls.
-      reach(caller.computed_calls, &caller == &nodes_[root]);
+      reach(caller.computed_calls, key == root_key);
       reach(caller.possible_calls, false);
     }
   }
 
-  /// The given directories come first.
-  std::vector<GraphNode> nodes_{};
-  std::size_t given_ = 0;
-  std::map<std::string, std::size_t> indexes_{};
+  std::optional<tfpp::Target> target_;
+  tfpp::detail::CallGraph graph_{};
+  /// By the identity of the directory, which also names a module in all the other members.
+  std::map<std::string, Node> nodes_{};
+  std::vector<std::string> given_{};
+  Modules with_computed_source_{};
+  Modules indirectly_called_{};
 };
 
 }  // namespace
 
 std::vector<TreeModule> module_tree(const std::vector<std::string>& directories,
                                     const std::optional<tfpp::Target>& target) {
-  return CallGraph(directories, target).modules();
+  return ModuleRoles(directories, target).modules();
 }
 
 std::string identity_of(const std::string& path) { return ModuleFolders::identity_of(path); }

@@ -5,6 +5,7 @@
 #include <tfpp/api/expr/visit.hpp>
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/check/module/binding.hpp>
+#include <tfpp/impl/check/module/call_graph.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/files/places/document_places.hpp>
@@ -290,23 +291,26 @@ std::vector<NeededPath> paths_in_use(const tfpp::LoadedDirectory& module, const 
 
 std::vector<NeededPath> needed_paths_of_tree(const tfpp::LoadedDirectory& root,
                                              const tfpp::Schemas* schemas) {
-  std::vector<NeededPath> all = needed_paths(root, {}, schemas);
-  std::set<std::string> loaded{ModuleFolders::identity_of(root.path())};
-  std::vector<NeededPath> pending = all;
-  while (!pending.empty()) {
-    const NeededPath call = std::move(pending.back());
-    pending.pop_back();
-    const std::string folder = tfpp::PathText(call.path);
-    if (!call.is_module || !call.pattern.empty() ||
-        !loaded.insert(ModuleFolders::identity_of(folder)).second)
-      continue;
-    for (const NeededPath& needed :
-         needed_paths(tfpp::load_directory(folder), root.path(), schemas)) {
-      pending.push_back(needed);
-      const std::filesystem::path inside = needed.path.lexically_relative(call.path);
-      if (inside.empty() || *inside.begin() == "..") all.push_back(needed);
+  const std::string top = ModuleFolders::identity_of(root.path());
+  std::map<std::string, std::string> paths;
+  std::vector<NeededPath> all;
+  tfpp::detail::CallGraph().add_from(top, [&](const std::string& module) {
+    tfpp::detail::CallGraph::Modules called;
+    for (NeededPath& needed : module == top ? needed_paths(root, {}, schemas)
+                                            : needed_paths(tfpp::load_directory(paths.at(module)),
+                                                           root.path(), schemas)) {
+      if (const std::string path = tfpp::PathText(needed.path);
+          needed.is_module && needed.pattern.empty())
+        called.insert(paths.try_emplace(ModuleFolders::identity_of(path), path).first->first);
+      if (module != top) {
+        const std::filesystem::path inside =
+            needed.path.lexically_relative(tfpp::detail::filesystem_path(paths.at(module)));
+        needed.is_in_called_module = !inside.empty() && *inside.begin() != "..";
+      }
+      all.push_back(std::move(needed));
     }
-  }
+    return called;
+  });
   return all;
 }
 

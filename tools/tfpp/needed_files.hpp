@@ -23,6 +23,8 @@ struct NeededPath {
   std::string pattern{};
   /// Whether Terraform writes the file. Only `paths_in_use` sets this.
   bool is_written = false;
+  /// Whether it is in the folder of the called module that names it.
+  bool is_in_called_module = false;
 
   /// Returns `path` as seen from a module's directory.
   [[nodiscard]] std::filesystem::path relative_to(const std::string& directory) const;
@@ -54,7 +56,7 @@ struct NeededPath {
 [[nodiscard]] std::vector<NeededPath> paths_in_use(const tfpp::LoadedDirectory& module,
                                                    const std::string& root);
 
-/// Returns the `needed_paths` of `root`, and what the modules below it need outside their folders.
+/// Returns the `needed_paths` of `root`, and of the local modules below it.
 [[nodiscard]] std::vector<NeededPath> needed_paths_of_tree(const tfpp::LoadedDirectory& root,
                                                            const tfpp::Schemas* schemas);
 

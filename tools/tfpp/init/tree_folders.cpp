@@ -10,6 +10,7 @@
 #include <tfpp/impl/base/shell_word.hpp>
 #include <tfpp/impl/base/text/lines.hpp>
 #include <tfpp/impl/check/held_files.hpp>
+#include <tfpp/impl/check/module/call_graph.hpp>
 #include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/project/folder_reader.hpp>
@@ -32,7 +33,6 @@ using tfpp::detail::FileName;
 using tfpp::detail::folder_of;
 using tfpp::detail::joined;
 using tfpp::detail::path_in;
-using FolderGraph = std::map<std::string, std::set<std::string>>;
 
 constexpr tfpp::Target latest_opentofu{tfpp::Product::opentofu};
 
@@ -73,25 +73,12 @@ std::set<std::string> module_files_of(const SourceTree& tree) {
   throw CommandError(no_module_text(tree.shown(".")));
 }
 
-/// Returns `folders`, and all to which `graph` leads from them.
-std::set<std::string> reached_in(FolderGraph& graph, std::set<std::string> folders) {
-  std::vector<std::string> pending(folders.begin(), folders.end());
-  while (!pending.empty()) {
-    const std::string folder = std::move(pending.back());
-    pending.pop_back();
-    for (const std::string& next : graph[folder])
-      if (folders.insert(next).second) pending.push_back(next);
-  }
-  return folders;
-}
-
 /// Returns `folders`, their callers, and all that those call. It parses only the files that may
 /// have a call.
 std::set<std::string> with_related_folders(const SourceTree& tree,
                                            const std::set<std::string>& files,
                                            const std::set<std::string>& folders) {
-  FolderGraph calls;
-  FolderGraph callers;
+  tfpp::detail::CallGraph graph;
   const tfpp::detail::FolderReader reader(tfpp::PathText(tree.top));
   Progress progress("Looking for module calls in file", files.size());
   for (const std::string& path : files) {
@@ -102,13 +89,11 @@ std::set<std::string> with_related_folders(const SourceTree& tree,
     for (const tfpp::BlockView& call : file.partial().modules()) {
       const std::string_view source = tfpp::detail::text_in(call.get("source"));
       if (!tfpp::detail::is_local_source(source)) continue;
-      const std::string called =
-          reader.without_links(tfpp::detail::called_folder(folder_of(path), source));
-      calls[folder_of(path)].insert(called);
-      callers[called].insert(folder_of(path));
+      graph.add_call(folder_of(path),
+                     reader.without_links(tfpp::detail::called_folder(folder_of(path), source)));
     }
   }
-  return reached_in(calls, reached_in(callers, folders));
+  return graph.with_called(graph.with_callers(folders));
 }
 
 std::vector<tfpp::LoadedDirectory> versions_of(const std::string& directory, bool has_tofu_files,

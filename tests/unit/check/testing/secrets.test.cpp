@@ -28,6 +28,8 @@ BOOST_AUTO_TEST_SUITE(secrets_in_verdicts)
 BOOST_AUTO_TEST_CASE(a_failed_guard_hides_what_a_diff_hides) {
   const char* const rows[][2] = {
       {R"(resource x_y r { password = "quince" })", "password"},
+      {R"(resource azurerm_key_vault_secret r { value = "quince" })", "value"},
+      {"resource x_y r {\ntype = \"SecureString\"\nvalue = \"${\"q\"}uince\"\n}", "value"},
       {R"(resource x_y r { v = { a = { DB_PASS = "quince" } } })", "v.a"},
       {R"(resource x_y r { v = jsonencode([{ value = "quince", name = "DB_PASSWORD" }]) })", "v"},
       {R"(resource x_y r { secret_string = jsonencode({ pin = "quince" }) })", "secret_string"},
@@ -46,6 +48,12 @@ BOOST_AUTO_TEST_CASE(a_failed_guard_hides_what_a_diff_hides) {
           BOOST_TEST(message.find("quince") == std::string::npos, text << '\n' << message);
     }
   }
+}
+
+BOOST_AUTO_TEST_CASE(what_a_test_expects_of_a_secret_is_hidden) {
+  for (const char* text : {R"(resource x_y r { password = "a" })", "resource x_y r {}"})
+    for (const std::string& message : messages(text, "password", "quince"))
+      BOOST_TEST(says(message, {"expected (sensitive)"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_value_in_the_options_is_secret_if_its_variable_is) {

@@ -85,9 +85,10 @@ BOOST_AUTO_TEST_CASE(names_decide_between_similar_blocks) {
 }
 
 BOOST_AUTO_TEST_CASE(moves_of_instances_and_chains_of_moves_decide) {
-  const std::string found = report(resource("t a") + resource("t b"),
-                                   resource("t x") + resource("t y") + moved("t.a[0]", "t.y[0]") +
-                                       moved("t.b", "t.c") + moved("t.c", "t.x"));
+  const std::string found =
+      report(resource("t a", "count = 2") + resource("t b"),
+             resource("t x") + resource("t y", "count = 2") + moved("t.a[0]", "t.y[0]") +
+                 moved("t.b", "t.c") + moved("t.c", "t.x"));
   BOOST_TEST(has(found, "+ t.y (renamed from t.a; has moved blocks only for single instances"),
              found);
   BOOST_TEST(has(found, "+ t.x (renamed from t.b; has a moved block)"), found);
@@ -110,6 +111,52 @@ BOOST_AUTO_TEST_CASE(only_an_object_without_a_moved_or_removed_block_is_destroye
   BOOST_TEST(!has(report("data t a { a = 1 }", "data t b { a = 1 }"), "moved"));
   const std::string forgotten = "removed {\nfrom = t.a\nlifecycle { destroy = false }\n}\n";
   BOOST_TEST(!has(report(resource("t a"), resource("t b") + forgotten), "destroys"));
+}
+
+BOOST_AUTO_TEST_CASE(a_removed_block_keeps_the_object_only_if_it_says_so) {
+  for (const std::string lifecycle : {"", "lifecycle { destroy = true }\n"})
+    BOOST_TEST(has(
+        report(resource("t a"), resource("t b") + "removed {\nfrom = t.a\n" + lifecycle + "}\n"),
+        "with its removed block Terraform destroys"));
+}
+
+BOOST_AUTO_TEST_CASE(a_moved_block_counts_only_if_the_keys_can_fit) {
+  const auto note = [](const std::string& before, const std::string& after,
+                       const std::string& moves) {
+    return report(resource("t a", before), resource("t b", after) + moves);
+  };
+  const std::string count = "count = 2";
+  const std::string each = "for_each = var.all";
+  for (const std::string& found :
+       {note("", count, moved("t.a", "t.b")), note("", each, moved("t.a", "t.b")),
+        note(count, each, moved("t.a", "t.b")), note(count, count, moved("t.a", "t.b[0]")),
+        note(each, each, moved("t.a", R"(t.b["x"])"))})
+    BOOST_TEST(has(found, "does not fit count and for_each"), found);
+  for (const std::string& found :
+       {note("", count, moved("t.a", "t.b[0]")), note(each, each, moved("t.a", "t.b")),
+        note("", count, moved("t.a", "t.c") + moved("t.c", "t.b[0]")),
+        note(each, each, moved(R"(t.a["z"])", "t.z") + moved("t.a", "t.b"))})
+    BOOST_TEST(has(found, "; has a moved block)"), found);
+  BOOST_TEST(has(note(each, each, moved("t.a", "t.c") + moved(R"(t.c["x"])", R"(t.b["x"])")),
+                 "destroys any others"));
+}
+
+BOOST_AUTO_TEST_CASE(a_moved_block_does_not_keep_a_key_that_is_gone) {
+  const std::string found =
+      report(resource("t a", "count = 3\nx = 1\ny = 2\nz = 3"),
+             resource("t b", "count = 2\nx = 1\ny = 2\nz = 3") + moved("t.a", "t.b"));
+  BOOST_TEST(has(found, "destroys any instance whose key is gone"), found);
+}
+
+BOOST_AUTO_TEST_CASE(a_move_of_an_earlier_refactoring_hides_no_warning) {
+  const std::string of_module = moved("module.a.x.z", "x.z");
+  BOOST_TEST(has(report("module a { source = \"./m\" }\n" + of_module,
+                        "module b { source = \"./m\" }\n" + of_module),
+                 "no moved block here"));
+  const std::string of_key = moved(R"(t.a["z"])", "t.z");
+  BOOST_TEST(has(report(resource("t a", "for_each = var.all") + of_key,
+                        resource("t b", "for_each = var.all") + of_key),
+                 "no moved block here"));
 }
 
 BOOST_AUTO_TEST_CASE(a_reference_with_the_word_resource_follows_a_rename) {

@@ -7,6 +7,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include <algorithm>
+#include <sstream>
 #include <string>
 
 namespace compare_secrets_tests {
@@ -30,8 +31,10 @@ bool shows(const std::string& pattern) {
 BOOST_AUTO_TEST_SUITE(compare_secrets)
 
 BOOST_AUTO_TEST_CASE(a_credential_is_hidden_in_any_case_and_word_style) {
-  for (const std::string name : {"DB_PASSWORD", "API_KEY", "GITHUB_TOKEN", "adminPassword",
-                                 "password_wo", "secret_string", "secret_data", "client-secret"}) {
+  for (const std::string name :
+       {"DB_PASSWORD", "API_KEY", "GITHUB_TOKEN", "adminPassword", "password_wo", "secret_string",
+        "secret_data", "client-secret", "OPENAI_KEY", "DB_PASSWORD_PROD", "SLACK_WEBHOOK",
+        "passwords", "api_keys", "tokenForCi"}) {
     BOOST_TEST_INFO_SCOPE(name);
     BOOST_TEST(!shows("resource t r { " + name + R"( = "~" })"));
     BOOST_TEST(!shows("resource t r { v = jsonencode({ " + name + R"( = "~" }) })"));
@@ -42,7 +45,8 @@ BOOST_AUTO_TEST_CASE(a_credential_is_hidden_in_any_case_and_word_style) {
 
 BOOST_AUTO_TEST_CASE(a_name_that_only_mentions_a_credential_is_shown) {
   for (const std::string name :
-       {"password_length", "secret_arn", "creation_token", "key", "headers"})
+       {"password_length", "secret_arn", "creation_token", "key", "headers", "http_tokens",
+        "secretKeyRef", "DB_PASSWORD_FILE", "token_ttl_seconds", "tokenizer"})
     BOOST_TEST(shows("resource t r { " + name + R"( = "~" })"), name);
 }
 
@@ -148,6 +152,71 @@ BOOST_AUTO_TEST_CASE(a_hidden_line_still_shows_that_it_has_changed) {
               "- line 2: (sensitive value), old\n        + line 2: (sensitive value), new\n"));
   BOOST_TEST(text("a: 1\ntoken: quince", "a: 1\nother: quince").find("quince") ==
              std::string::npos);
+}
+
+/// Returns the report and the printed changes.
+std::string printed(const std::string& before, const std::string& after) {
+  const Difference found =
+      diff(*load(before, {.name = "main.tf"}), *load(after, {.name = "main.tf"}));
+  std::ostringstream out;
+  out << found.text();
+  for (const Change& change : found) out << change << '\n';
+  return out.str();
+}
+
+BOOST_AUTO_TEST_CASE(a_literal_that_a_secret_replaces_is_hidden) {
+  const auto version = [](std::string value, const char* seed) {
+    return "variable p { sensitive = true }\nlocals { q = var.p }\nresource t r {\nv = " +
+           value.replace(value.find('@'), 1, seed) + "\n}";
+  };
+  for (const char* value : {"@", "[1, @]", "{ seed = @ }", "jsonencode({ a = var.p, seed = @ })",
+                            R"("{\"seed\": \"a${@}\"}")", "<<E\na\nb${@}\nE"}) {
+    for (const char* secret : {"var.p", "local.q", "random_password.a.result"}) {
+      const std::string literal = version(value, "\"quince\"");
+      for (const std::string& text :
+           {printed(literal, version(value, secret)), printed(version(value, secret), literal)})
+        BOOST_TEST((!text.empty() && text.find("quince") == std::string::npos), text);
+    }
+  }
+  BOOST_TEST(printed(version("@", "\"a\""), version("@", "var.other")).find("\"a\" -> var.other") !=
+             std::string::npos);
+}
+
+BOOST_AUTO_TEST_CASE(the_comments_of_a_block_that_reads_a_secret_are_hidden) {
+  BOOST_TEST(!shows("resource t r {\n# it is correct-~\npassword = var.p\n}"));
+  BOOST_TEST(!shows("variable p { sensitive = true }\nresource t r {\n# it is ~\nv = var.p\n}"));
+  BOOST_TEST(!shows("resource t r {\n# the password is ~\nv = 1\n}"));
+  BOOST_TEST(shows("variable p {}\nresource t r {\n# it is ~\nv = var.p\n}"));
+}
+
+BOOST_AUTO_TEST_CASE(a_secret_shows_only_its_name_policy_tags_and_references) {
+  for (const std::string name : {"description", "metadata", "access_key_id", "creation_statements"})
+    BOOST_TEST(!shows("resource t_secret r { " + name + R"( = "~" })"), name);
+  for (const char* body :
+       {R"(name = "~")", R"(policy = "~")", R"(tags = { a = "~" })", "kms = t.k~.id"})
+    BOOST_TEST(shows(std::string("resource t_secret r {\n") + body + "\n}"), body);
+  BOOST_TEST(shows("locals { a = \"~\" }\nresource t_secret r { description = local.a }"));
+}
+
+BOOST_AUTO_TEST_CASE(a_printed_change_hides_what_the_report_hides) {
+  const std::string text = printed("resource azurerm_key_vault_secret r { value = \"quince\" }",
+                                   "resource azurerm_key_vault_secret r { value = \"quinces\" }");
+  BOOST_TEST((!text.empty() && text.find("quince") == std::string::npos), text);
+}
+
+BOOST_AUTO_TEST_CASE(a_shared_change_quotes_no_hidden_value) {
+  for (const bool has_own_values : {false, true}) {
+    const auto version = [&](const std::string& word) {
+      std::string text = "resource t last { password = \"" + word + "\" }\n";
+      for (char name = 'a'; name < 'm'; ++name)
+        text += std::string("resource t ") + name + " { v = \"" + word +
+                (has_own_values ? std::string("-") + name : "") + "\" }\n";
+      return *load(text, {.name = "main.tf"});
+    };
+    const std::string text = diff(version("pear"), version("plum")).text();
+    BOOST_TEST(text.find(" in 12 blocks") != std::string::npos, text);
+    BOOST_TEST(text.find("plum") == std::string::npos, text);
+  }
 }
 
 BOOST_AUTO_TEST_SUITE_END()

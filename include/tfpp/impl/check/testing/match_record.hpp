@@ -7,6 +7,7 @@
 #include <tfpp/impl/check/testing/rereading.hpp>
 #include <tfpp/impl/check/testing/shape.hpp>
 #include <tfpp/impl/check/testing/tested_value.hpp>
+#include <tfpp/impl/language/credentials/credential_names.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -113,6 +114,17 @@ class MatchRecord {
   void conceal(Wording expected, const TestedValue& place) {
     if (std::ranges::all_of(mismatches_, &Mismatch::is_screened)) return;
     mismatches_ = {{path_, std::move(expected), place.wording(), differs()}};
+  }
+  /// Hides the strings and numbers that a test expects at a secret place, or under the name of a
+  /// credential.
+  void hide_expected(const TestedValue& place) {
+    const std::string_view name = std::string_view(path_).substr(path_.rfind('.') + 1);
+    if (!keeps_parts || (!place.is_sensitive() && !names_credential(name))) return;
+    for (Mismatch& mismatch : mismatches_) {
+      if (!mismatch.is_screened && mismatch.expected.kind == Wording::Kind::value &&
+          mismatch.expected.text.find_first_of("\"0123456789") != std::string::npos)
+        mismatch.expected.text = sensitive_text;
+    }
   }
   /// Hides the texts that `is_secret` accepts. `conceal` and `note_match` then keep the others.
   void screen(FunctionRef<bool(std::string_view)> is_secret) {

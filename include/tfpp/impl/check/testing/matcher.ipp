@@ -74,6 +74,7 @@ TFPP_INLINE void Matcher::match(const detail::TestedValue& place,
       break;
   }
   if (place.is_sensitive() && !own.matches()) own.conceal(description(), place);
+  if (!own.matches()) own.hide_expected(place);
   if (own.matches()) own.note_match(place);
   record.take(std::move(own));
 }

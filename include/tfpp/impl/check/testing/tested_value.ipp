@@ -532,7 +532,11 @@ TFPP_INLINE void TestedValue::screen_member(std::string_view name, const TestedV
                              : item_.is_block()
                                  ? names_credential_block(name, CredentialScope::anywhere)
                                  : names_credential(name);
-  if (!is_credential) return;
+  const auto is_secure_string = [&] {
+    const TestedValue type = object.member("type");
+    return type.form_ == Found::text && type.primitive_.as_string() == "SecureString";
+  };
+  if (!is_credential && !(name == "value" && is_secure_string())) return;
   is_sensitive_ = true;
   has_password_ = false;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/grammar.hpp>
 #include <tfpp/impl/base/text/ascii_case.hpp>
 #include <tfpp/impl/base/text/misspelling.hpp>
 
@@ -8,6 +9,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <utility>
 
 /// The names under which messages take a literal for a secret.
 namespace tfpp::detail {
@@ -43,10 +45,20 @@ inline constexpr CredentialName credential_names[] = {
 /// Endings that count anywhere, but only as they are written here. `bypass` is no credential, and
 /// an argument `authorization` chooses a method.
 inline constexpr std::string_view exact_credential_endings[] = {
-    "Authorization", "AUTHORIZATION", "_pass", "-pass", "_PASS", "Pass"};
+    "Authorization", "AUTHORIZATION", "_pass", "-pass", "_PASS", "Pass", "_KEY", "_WEBHOOK"};
 
 /// Common names that only look like credentials, in lower case and without separators.
-inline constexpr std::string_view harmless_names[] = {"creationtoken", "proxypass", "shardkey"};
+inline constexpr std::string_view harmless_names =
+    "creationtoken httptokens imagepullsecrets maxtokens proxypass shardkey";
+
+/// After the word for a credential, these make a name point to the secret or describe it.
+inline constexpr std::string_view describing_words =
+    "age arn arns audience auth authentication backend bits config configuration count dir "
+    "duration enabled endpoint expiration expiry file files format id ids interval issuer length "
+    "lifetime location manager method mode name names namespace options path paths period "
+    "permissions policies policy prefix prevention project provider ref required rotation scanning "
+    "scope scopes size source spec status store timeout ttl type uri url validation validity "
+    "version volumes";
 
 /// The members that may name the credential in a pair such as `{ name = "TOKEN", value = "x" }`.
 inline constexpr std::string_view pair_labels[] = {"name", "Name", "key", "Key"};
@@ -64,25 +76,51 @@ inline bool is_pair_value(std::string_view member) noexcept {
 inline constexpr std::string_view credential_parameters[] = {
     "password=", "pwd=", "secret=", "token=", "sshkey="};
 
-/// Returns whether `name` ends like a credential in any case and word style, as `DB_PASSWORD`,
-/// `adminPassword` and the write-only `password_wo` do. A misspelling such as `tokne` counts.
-inline bool names_credential(std::string_view name,
-                             CredentialScope scope = CredentialScope::anywhere) {
+/// @param rest What follows the word for a credential in a name.
+inline bool describes_credential(std::string_view rest) {
+  std::string word;
+  for (const char c : rest) {
+    const bool is_letter = (c | ' ') >= 'a' && (c | ' ') <= 'z';
+    const bool is_end = !is_letter || (c < 'a' && !word.empty() && word.back() >= 'a');
+    if (is_end && grammar::has_word(describing_words, in_lowercase(std::exchange(word, {}))))
+      return true;
+    if (is_letter) word += c;
+  }
+  return grammar::has_word(describing_words, in_lowercase(word));
+}
+
+/// Returns whether `letters` end with the word for a credential, or are a misspelling of one.
+inline bool ends_like_credential(std::string_view letters, CredentialScope scope) {
   constexpr std::size_t shortest_misspelled = 5;
-  const std::string letters =
-      letters_of(name.substr(0, name.size() - (name.ends_with("_wo") ? 3 : 0)));
-  for (const std::string_view harmless : harmless_names)
-    if (letters == harmless) return false;
+  const std::string_view singular = letters.substr(0, letters.size() - letters.ends_with('s'));
   for (const auto& [ending, needed] : credential_names) {
     if (needed > scope) continue;
     const bool may_be_slip = ending.size() >= shortest_misspelled &&
                              letters.size() + 1 >= ending.size() &&
                              letters.size() <= ending.size() + 1;
-    if (letters.ends_with(ending) || (may_be_slip && is_slip_in_word(letters, ending, 0)))
+    if (letters.ends_with(ending) || singular.ends_with(ending) ||
+        (may_be_slip && is_slip_in_word(letters, ending, 0)))
       return true;
   }
+  return false;
+}
+
+/// Returns whether `name` has the word for a credential in any case and word style, as
+/// `DB_PASSWORD_PROD`, `adminPassword` and `api_keys` do, but `password_length` does not.
+inline bool names_credential(std::string_view name,
+                             CredentialScope scope = CredentialScope::anywhere) {
+  const std::string letters = letters_of(name);
+  if (ends_like_credential(letters, scope)) return !grammar::has_word(harmless_names, letters);
   for (const std::string_view ending : exact_credential_endings)
     if (name.ends_with(ending)) return true;
+  for (std::size_t at = name.size(), end = letters.size(); at-- > 1;) {
+    const bool is_separator = name[at] == '_' || name[at] == '-' || name[at] == ' ';
+    end -= is_separator ? 0 : 1;
+    const bool starts_word = name[at] >= 'A' && name[at] <= 'Z' && name[at - 1] >= 'a';
+    if ((is_separator || starts_word) &&
+        ends_like_credential(std::string_view(letters).substr(0, end), CredentialScope::anywhere))
+      return !describes_credential(name.substr(at));
+  }
   return false;
 }
 
@@ -121,7 +159,7 @@ inline bool is_credential_flag(std::string_view word,
 /// Returns whether a variable of this name in a script may hold a secret, although it is not named
 /// like a credential.
 inline bool names_secret_in_script(std::string_view name) noexcept {
-  return name.starts_with("TF_VAR_") || name.starts_with("TF_TOKEN_") || name.ends_with("_KEY");
+  return name.starts_with("TF_VAR_") || name.starts_with("TF_TOKEN_");
 }
 
 /// Returns whether a header, variable or parameter in the settings of a backend may hold a secret.

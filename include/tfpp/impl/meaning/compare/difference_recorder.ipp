@@ -6,7 +6,9 @@
 #include <tfpp/impl/language/credentials/secret_lines.hpp>
 #include <tfpp/impl/language/credentials/secret_text.hpp>
 #include <tfpp/impl/meaning/compare/difference_recorder.hpp>
+#include <tfpp/impl/meaning/compare/secret_reads.hpp>
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <utility>
@@ -30,7 +32,16 @@ TFPP_INLINE void DifferenceRecorder::found(Change change, const Fragment* before
   const auto json_of = [](const Fragment* one) {
     return one == nullptr ? std::string() : CompactText::of(*one);
   };
-  if (!is_secret(before) && !is_secret(after)) return record(json_of(before), json_of(after));
+  if (!is_secret(before) && !is_secret(after)) {
+    std::pair values(json_of(before), json_of(after));
+    if (before != nullptr && after != nullptr && before->at.as_value() && after->at.as_value()) {
+      const std::uint32_t old_reads = secret_reads_in(before->at.as_value(), secret_);
+      const std::uint32_t new_reads = secret_reads_in(after->at.as_value(), secret_);
+      if (old_reads != new_reads)
+        (old_reads < new_reads ? values.first : values.second) = hidden_text;
+    }
+    return record(std::move(values.first), std::move(values.second));
+  }
 
   bool has_lines = true;
   const auto text_of = [&](const Fragment* one) {

@@ -29,7 +29,7 @@ ReportedChanges unscreened_changes(const Document& before, const Document& after
 /// Returns the changes in some files of a module without their secrets.
 /// @pre `index` shows both versions of each file.
 ReportedChanges screened_changes(const ComparedFiles& compared, const ReportOptions& options,
-                                 const SecretIndex& index);
+                                 SecretIndex& index);
 
 /// Like `screened_changes`, for documents whose secrets no other file decides.
 ReportedChanges screened_changes(const Document& before, const Document& after,

@@ -9,6 +9,7 @@
 #include <tfpp/impl/meaning/compare/secret_changes.hpp>
 #include <tfpp/impl/meaning/secrets/compared_secrets.hpp>
 
+#include <memory>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -31,20 +32,20 @@ TFPP_INLINE ReportedChanges unscreened_changes(const Document& before, const Doc
 }
 
 TFPP_INLINE ReportedChanges screened_changes(const ComparedFiles& compared,
-                                             const ReportOptions& options,
-                                             const SecretIndex& index) {
+                                             const ReportOptions& options, SecretIndex& index) {
   ComparedSecrets secrets;
   for (const ComparedFile& file : compared.files) secrets.add(*file.before, *file.after);
-  const SecretNodes certain = secrets.nodes(index, SecretIndex::Marks::certain);
+  SecretNodes secret = secrets.nodes(index);
   std::vector<Change> changes;
   for (const ComparedFile& file : compared.files) {
-    for (Change& one : recorded_changes(*file.before, *file.after, options.with_comments, certain))
+    for (Change& one : recorded_changes(*file.before, *file.after, options.with_comments, secret))
       changes.push_back(std::move(one));
   }
   if (changes.empty()) return {};
-  return {
-      std::move(changes),
-      ModuleReport::of(compared, secrets.nodes(index, SecretIndex::Marks::with_guesses), options)};
+  const auto hidden = std::make_shared<const SecretFilter>(secrets.changed_texts(secret));
+  Report report = ModuleReport::of(compared, std::move(secret), options);
+  for (ReportedFile& file : report) file.hidden = hidden;
+  return {std::move(changes), std::move(report)};
 }
 
 TFPP_INLINE ReportedChanges screened_changes(const Document& before, const Document& after,
@@ -65,7 +66,8 @@ TFPP_INLINE void add_file_report(Report& all, std::string_view name, Report own)
                    .heading = joined({"~ file ", text::printable(name), "\n"}),
                    .indentation = ReportSections::indentation,
                    .replaces_file_line = true,
-                   .sections = std::move(file.sections)});
+                   .sections = std::move(file.sections),
+                   .hidden = file.hidden});
     for (const std::string_view line : text::lines_of(file.text))
       if (line != "~ file\n") all.back().text.append(ReportSections::indentation, ' ').append(line);
   }

@@ -21,16 +21,17 @@ class ComparedSecrets {
     add_items(after, after_);
   }
 
-  /// Returns what `Change` objects hide, or with guesses, what a report hides.
-  /// @pre `index` shows all the added files.
-  [[nodiscard]] SecretNodes nodes(const SecretIndex& index, SecretIndex::Marks marks) const {
-    SecretNodes secret = index.nodes(marks);
+  /// @param index Must show all the added files, and outlive the result.
+  [[nodiscard]] SecretNodes nodes(SecretIndex& index) const {
+    SecretNodes secret = index.nodes();
+    secret.reads_secret = [&index, harmless = SecretGraph::Harmless()](const auto& name) mutable {
+      return index.all().reads_secret(name, harmless);
+    };
     if (secret.nodes.empty()) return secret;
     for (const auto& [from, to] : {std::pair(&before_, &after_), std::pair(&after_, &before_)}) {
       hide_former_secrets(*from, *to, secret);
       hide_renamed_locals(*from, *to, secret);
     }
-    if (marks == SecretIndex::Marks::certain) return secret;
     std::map<std::string, std::vector<NodeRef>> by_address;
     for (const Items* const version : {&before_, &after_})
       for (const auto& [address, item] : *version) by_address[address].push_back(item);
@@ -42,6 +43,20 @@ class ComparedSecrets {
       }
     }
     return secret;
+  }
+
+  /// Returns the secrets that a block has in only one version, so that a report has them.
+  [[nodiscard]] SecretFilter changed_texts(const SecretNodes& secret) const {
+    std::map<std::pair<std::string_view, std::string_view>, int> balance;
+    for (const Items* const version : {&before_, &after_})
+      for (const auto& [address, item] : *version)
+        for (auto at = secret.texts.lower_bound(item);
+             at != secret.texts.end() && item.contains(at->first); ++at)
+          balance[{address, at->second}] += version == &before_ ? 1 : -1;
+    SecretFilter changed;
+    for (const auto& [text, difference] : balance)
+      if (difference != 0) changed.add(text.second);
+    return changed;
   }
 
  private:

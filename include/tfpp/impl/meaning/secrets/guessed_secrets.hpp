@@ -9,8 +9,7 @@
 #include <string>
 #include <string_view>
 
-/// Guesses which arguments are sensitive, for a report on blocks whose schemas are missing or
-/// cannot say.
+/// Guesses which arguments are sensitive, for blocks whose schemas are missing or cannot say.
 namespace tfpp::detail {
 
 /// The sensitive arguments of the types that start with `prefix`, at any depth.
@@ -24,13 +23,10 @@ struct SensitiveNames {
 inline constexpr SensitiveNames usually_sensitive[] = {
     {"aws_api_gateway_api_key", "value"},
     {"aws_appconfig_", "content"},
-    {"aws_appflow_connector_profile", "credentials_map"},
     {"aws_cloudwatch_event_connection", "value"},
     {"aws_dms_", "certificate_pem certificate_wallet security_db_encryption"},
-    {"aws_elasticache_user", "passwords"},
     {"aws_glue_connection", "athena_properties authorization_code connection_properties"},
     {"aws_kms_", "key_material_base64"},
-    {"aws_memorydb_user", "passwords"},
     {"aws_mwaa_environment", "airflow_configuration_options"},
     {"aws_pinpoint_", "certificate service_json token_key"},
     {"aws_sns_platform_application", "platform_credential platform_principal"},
@@ -74,23 +70,23 @@ inline bool may_store_secret(const BlockView& block) {
   return has_provider_type(block) && block.label(0).find("secret") != std::string_view::npos;
 }
 
+/// Returns whether the literals in an argument of such a block are shown.
+inline bool is_public_in_secret(std::string_view name) {
+  return name.ends_with("name") || name.find("policy") != std::string_view::npos ||
+         grammar::has_word("count depends_on labels lifecycle name_prefix policies provider tags",
+                           name);
+}
+
 /// Returns whether an argument of such a block usually names or describes the secret. Other blocks
-/// often share its value, as in `tags = local.tags`.
+/// often share its value, as in `description = local.purpose`.
 inline bool describes_secret(std::string_view type, std::string_view name) {
   // The ID of an AppRole secret in Vault is the credential itself.
   if (name == "secret_id" && type.ends_with(name)) return false;
-  const std::string_view last_word = name.substr(name.rfind('_') + 1);
-  return grammar::has_word(
-             "arn arns backend bits date days duration id ids period policies revision roles "
-             "seconds statements ttl type version",
-             last_word) ||
-         name.find("policy") != std::string_view::npos || name.starts_with("allowed_") ||
-         name.ends_with("name") ||
+  return grammar::has_word("arn arns backend days id ids ttl type version",
+                           name.substr(name.rfind('_') + 1)) ||
          grammar::has_word(
-             "annotations comment condition count depends_on description environment labels "
-             "lifecycle location member members metadata mount name_prefix namespace path "
-             "project provider region replica replication repository role rotation "
-             "rotation_rules tags timeouts topics version_stages visibility",
+             "annotations description environment location member members metadata mount "
+             "namespace path project region replica replication repository role",
              name);
 }
 

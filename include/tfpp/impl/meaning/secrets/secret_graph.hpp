@@ -39,9 +39,6 @@ class SecretGraph {
     operand,  ///< The value is computed from all of this part.
   };
 
-  /// Which marks count. A guess rests on what providers usually keep secret.
-  enum class Marks : std::uint8_t { certain, with_guesses };
-
   [[nodiscard]] Part add() {
     parts_.emplace_back();
     return parts_.size() - 1;
@@ -58,13 +55,7 @@ class SecretGraph {
   [[nodiscard]] const std::string& text_of(Part part) const noexcept { return parts_[part].text; }
 
   /// Returns the whole texts that are secret so far.
-  [[nodiscard]] const SecretFilter& texts(Marks marks) const noexcept {
-    return texts_[static_cast<std::size_t>(marks)].all;
-  }
-  /// Likewise, but without those that could be a name.
-  [[nodiscard]] const SecretFilter& unusual_texts(Marks marks) const noexcept {
-    return texts_[static_cast<std::size_t>(marks)].unusual;
-  }
+  [[nodiscard]] const SecretFilter& texts() const noexcept { return texts_; }
 
   void link(Part user, Role role, Part used, Path path = {}) {
     const Link& added = parts_[user].links.emplace_back(Link{role, used, std::move(path)});
@@ -80,7 +71,7 @@ class SecretGraph {
     pending_.push_back({part, {}, Marks::certain});
     guess(part);
   }
-  /// Makes a whole part secret for `Marks::with_guesses` only.
+  /// Makes the values in a part secret, but not its keys.
   void guess(Part part) {
     pending_.push_back({part, {}, Marks::with_guesses});
     spread();
@@ -97,13 +88,11 @@ class SecretGraph {
 
   [[nodiscard]] bool has_links(Part part) const noexcept { return !parts_[part].links.empty(); }
   /// Returns whether a part, or any member of it, is secret.
-  [[nodiscard]] bool is_reached(Part part, Marks marks = Marks::certain) const noexcept {
-    return !secret_paths(part, marks).empty();
+  [[nodiscard]] bool is_reached(Part part) const noexcept {
+    return !secret_paths(part, Marks::with_guesses).empty();
   }
-  /// Returns whether a part is secret as a whole.
-  [[nodiscard]] bool is_secret(Part part, Marks marks = Marks::certain) const noexcept {
-    return is_reached(part, marks) && secret_paths(part, marks).back().empty();
-  }
+  /// Returns whether a part is secret as a whole, with its keys.
+  [[nodiscard]] bool is_secret(Part part) const noexcept { return is_whole(part, Marks::certain); }
 
   /// The paths at which each part is known to have no secret.
   using Harmless = std::unordered_map<Part, std::vector<Path>>;
@@ -112,6 +101,7 @@ class SecretGraph {
   /// @param harmless Saves later calls from visiting the same parts.
   [[nodiscard]] bool has_secret_source(Part part, Path path, Harmless& harmless) const {
     std::vector<std::pair<Part, Path>> open;
+    PlainArray<Part> visited;
     for (open.emplace_back(part, std::move(path)); !open.empty();) {
       auto [next, member] = std::move(open.back());
       open.pop_back();
@@ -119,9 +109,10 @@ class SecretGraph {
       if (seen.size() >= most_paths) member.clear();
       if (std::ranges::count(seen, member) != 0) continue;
       if (is_secret_at(next, member)) {
-        harmless.clear();
+        for (const Part each : visited) harmless.erase(each);
         return true;
       }
+      visited.push_back(next);
       for (const Link& each : parts_[next].links)
         if (std::optional<Path> inner = path_behind(each, member))
           open.emplace_back(each.part, std::move(*inner));
@@ -134,6 +125,9 @@ class SecretGraph {
   /// A part with more secret members is secret as a whole. That bounds the work, also in a cycle.
   static constexpr std::size_t most_paths = 32;
   static constexpr std::size_t longest_path = 8;
+
+  /// Which marks count. A guess rests on what providers usually keep secret.
+  enum class Marks : std::uint8_t { certain, with_guesses };
 
   struct Link {
     Role role;
@@ -152,10 +146,6 @@ class SecretGraph {
     bool has_login = false;
     bool fills_placeholders = false;
   };
-  struct Texts {
-    SecretFilter all{};
-    SecretFilter unusual{};
-  };
   struct Mark {
     Part part;
     Path path;
@@ -166,10 +156,13 @@ class SecretGraph {
     return parts_[part].secret_paths[static_cast<std::size_t>(marks)];
   }
 
+  [[nodiscard]] bool is_whole(Part part, Marks marks) const noexcept {
+    return !secret_paths(part, marks).empty() && secret_paths(part, marks).back().empty();
+  }
   [[nodiscard]] bool is_secret_at(Part part, const Path& path) const {
-    if (parts_[part].is_login || is_secret(part)) return true;
+    if (parts_[part].is_login || is_whole(part, Marks::with_guesses)) return true;
     if (path.empty()) return is_reached(part);
-    return std::ranges::count(secret_paths(part, Marks::certain), path) != 0;
+    return std::ranges::count(secret_paths(part, Marks::with_guesses), path) != 0;
   }
 
   void spread_login(Part part) {
@@ -207,21 +200,14 @@ class SecretGraph {
     return path;
   }
 
-  void note_text(const Mark& mark) {
-    const std::string& text = parts_[mark.part].text;
-    Texts& texts = texts_[static_cast<std::size_t>(mark.marks)];
-    texts.all.add(text);
-    if (!SecretFilter::is_like_name(text)) texts.unusual.add(text);
-  }
-
   void spread() {
     while (!pending_.empty()) {
       Mark next = std::move(pending_.back());
       pending_.pop_back();
       std::vector<Path>& known =
           parts_[next.part].secret_paths[static_cast<std::size_t>(next.marks)];
-      if (is_secret(next.part, next.marks) || std::ranges::count(known, next.path) != 0) continue;
-      if (known.empty() && parts_[next.part].is_whole_text) note_text(next);
+      if (is_whole(next.part, next.marks) || std::ranges::count(known, next.path) != 0) continue;
+      if (known.empty() && parts_[next.part].is_whole_text) texts_.add(parts_[next.part].text);
       known.push_back(known.size() == most_paths ? Path() : std::move(next.path));
       for (const Link& each : parts_[next.part].links) follow(each, known.back(), next.marks);
     }
@@ -229,8 +215,7 @@ class SecretGraph {
 
   std::vector<Node> parts_{};
   std::vector<Mark> pending_{};
-  /// For each kind of `Marks`.
-  Texts texts_[2]{};
+  SecretFilter texts_{};
 };
 
 }  // namespace tfpp::detail

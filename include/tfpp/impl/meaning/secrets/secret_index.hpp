@@ -20,8 +20,6 @@ namespace tfpp::detail {
 ///     index.nodes().are_in(block.node())
 class SecretIndex {
  public:
-  using Marks = SecretGraph::Marks;
-
   /// Adds a file that a message may show. Takes linear time.
   /// @param document Must outlive this object, or the next call of `forget_shown`.
   void add(const Document& document, const SecretSources& sources = {}) {
@@ -46,23 +44,22 @@ class SecretIndex {
   void hide_undeclared_inputs() { walk_.hide_undeclared_inputs(); }
 
   /// Answers the questions about all files together.
-  [[nodiscard]] const SecretWalk& all() const noexcept { return walk_; }
+  [[nodiscard]] SecretWalk& all() noexcept { return walk_; }
 
   /// Returns the texts of the secrets, also of the passwords inside scripts and URLs.
-  [[nodiscard]] const SecretFilter& texts() const noexcept {
-    return walk_.graph().texts(Marks::certain);
-  }
+  [[nodiscard]] const SecretFilter& texts() const noexcept { return walk_.graph().texts(); }
 
   /// Returns the values and comments of the shown files that are secret. Takes O(n log n) time.
-  [[nodiscard]] SecretNodes nodes(Marks marks = Marks::certain) const {
+  [[nodiscard]] SecretNodes nodes() const {
     SecretNodes found;
     for (const Shown& file : shown_)
-      for (const SecretWalk::Candidate& one : file.candidates.values) add_value(one, marks, found);
+      for (const SecretWalk::Candidate& one : file.candidates.values) add_value(one, found);
     // One secret comment does not hide the others of its block.
     std::vector<NodeRef> comments;
+    SecretGraph::Harmless harmless;
     for (const Shown& file : shown_) {
       for (const SecretComments::Comment& one : file.candidates.comments) {
-        if (is_secret(one, marks, found))
+        if (found.are_in(one.owner) || is_secret(one, harmless))
           comments.insert(comments.end(), one.nodes.begin(), one.nodes.end());
       }
     }
@@ -87,12 +84,12 @@ class SecretIndex {
     SecretWalk::Candidates candidates{};
   };
 
-  void add_value(const SecretWalk::Candidate& one, Marks marks, SecretNodes& found) const {
+  void add_value(const SecretWalk::Candidate& one, SecretNodes& found) const {
     using Kind = SecretWalk::Candidate::Kind;
     const SecretGraph& graph = walk_.graph();
     // One secret member does not make the keys of its object secret, and neither does a guess.
     const bool is_compound = one.kind == Kind::object || one.node.as_value().is_compound();
-    if (!(is_compound ? graph.is_secret(one.part) : graph.is_reached(one.part, marks))) return;
+    if (!(is_compound ? graph.is_secret(one.part) : graph.is_reached(one.part))) return;
     if (one.kind == Kind::object) {
       found.pieces.emplace(one.node, one.piece);
     } else if (one.kind == Kind::literal) {
@@ -103,13 +100,10 @@ class SecretIndex {
     if (!graph.text_of(one.part).empty()) found.texts.emplace(one.node, graph.text_of(one.part));
   }
 
-  [[nodiscard]] bool is_secret(const SecretComments::Comment& comment, Marks marks,
-                               const SecretNodes& values) const {
+  bool is_secret(const SecretComments::Comment& comment, SecretGraph::Harmless& harmless) const {
     const SecretGraph& graph = walk_.graph();
-    const SecretFilter& copies =
-        comment.is_near_secret ? graph.texts(marks) : graph.unusual_texts(marks);
-    return values.are_in(comment.owner) || graph.is_reached(comment.part, marks) ||
-           copies.has_copy(comment.text);
+    return graph.is_reached(comment.part) || graph.texts().has_copy(comment.text) ||
+           graph.has_secret_source(comment.values, {}, harmless);
   }
 
   SecretWalk walk_{};

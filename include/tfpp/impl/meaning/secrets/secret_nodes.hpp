@@ -6,6 +6,7 @@
 #include <tfpp/impl/document/tape/cursor.hpp>
 #include <tfpp/impl/language/credentials/secret_filter.hpp>
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <set>
@@ -27,6 +28,8 @@ struct SecretNodes {
   std::multimap<NodeRef, std::string> texts{};
   /// For those of `with_password` that have a copy of a secret, what finds the lines with it.
   std::map<NodeRef, std::shared_ptr<const SecretFilter>> copies{};
+  /// In a comparison, returns whether a reference yields a secret. It is empty elsewhere.
+  std::function<bool(const SyntaxNode&)> reads_secret{};
 
   [[nodiscard]] bool is_wholly_secret(NodeRef node) const {
     return nodes.contains(node) && !with_password.contains(node);

@@ -112,7 +112,7 @@ class SecretWalk {
     for (const ArgumentView& value : DocumentAccess::header(document).arguments()) {
       const Part part = add_input(value, /*is_declared_here=*/true);
       add_candidate(node_of(value.value), part);
-      file.arguments.emplace(value.name, SecretComments::Argument{node_of(value.value), part});
+      file.values.push_back(part);
     }
     has_marks_ = has_marks_ || context_.has_marks;
     std::vector<NodeRef> run;
@@ -132,6 +132,15 @@ class SecretWalk {
   }
 
   [[nodiscard]] const SecretGraph& graph() const noexcept { return graph_; }
+
+  /// Returns whether a reference yields a secret. Call it once all documents are added.
+  [[nodiscard]] bool reads_secret(const SyntaxNode& reference, SecretGraph::Harmless& harmless) {
+    std::string_view last;
+    for (const SyntaxNode step : reference) last = step.text();
+    SecretExpressions::Context context;
+    return names_credential(last) || reference.text() == "random_password" ||
+           graph_.has_secret_source(expressions_.add(reference, context), {}, harmless);
+  }
 
   /// Makes the values secret that files and calls of local modules give to undeclared variables.
   /// Their declarations may be sensitive. Call it once all modules within reach are added.
@@ -161,24 +170,24 @@ class SecretWalk {
   using Part = SecretGraph::Part;
   using Role = SecretGraph::Role;
 
+  /// A description is hidden where it is written, but not in its sources or its copies.
+  enum class Stored : std::uint8_t { nothing, description, secret };
+
   void start_block(BlockRef block, const SecretExpressions::TemplateTest* is_secret_template) {
     block_ = block;
     context_ = {.is_secret_template = is_secret_template,
                 .selectors = traces_ != nullptr ? &selectors_ : nullptr};
     sensitive_.clear();
-    stores_secret_ = is_in_stored_ = false;
+    stores_secret_ = false;
   }
 
   /// Adds an argument or a nested block. In a block whose type suggests a secret, each one is
   /// guessed to hold the secret, unless its name says that it only describes it.
   Part add_item(const BlockView& body, std::string_view name, FunctionRef<Part()> add) {
-    const bool is_stored =
-        stores_secret_ && node_of(body) == block_ && !describes_secret(body.label(0), name);
-    if (!is_stored) return add();
-    is_in_stored_ = true;
+    if (!stores_secret_ || node_of(body) != block_ || is_public_in_secret(name)) return add();
+    stored_ = describes_secret(body.label(0), name) ? Stored::description : Stored::secret;
     const Part part = add();
-    is_in_stored_ = false;
-    graph_.guess(part);
+    if (std::exchange(stored_, Stored::nothing) == Stored::secret) graph_.guess(part);
     return part;
   }
 
@@ -274,10 +283,8 @@ class SecretWalk {
   Part add_body(const BlockView& body, std::string_view iterator,
                 std::optional<Part> declared = std::nullopt) {
     const Part part = graph_.add();
-    SecretComments::Body around{.block = node_of(body),
-                                .holds_values = body.row() == grammar::locals_block,
-                                .declared = declared,
-                                .stores_secret = stores_secret_};
+    SecretComments::Body around{.block = node_of(body), .stores_secret = stores_secret_};
+    around.values.push_back(declared.value_or(part));
     std::vector<NodeRef> comments = std::exchange(comments_in_values_, {});
     const bool repeats =
         body.get("for_each").exists() && grammar::find_argument(body.row(), "for_each") != nullptr;
@@ -296,8 +303,7 @@ class SecretWalk {
         return is_input ? add_input(argument, is_local_call)
                         : add_value(argument.name, argument.value);
       });
-      around.arguments.emplace(argument.name,
-                               SecretComments::Argument{node_of(argument.value), value});
+      around.values.push_back(value);
       if (is_input) continue;
       expressions_.add_member(part, argument.name, value, holder, context_);
       if (body.row() == grammar::locals_block) define(joined({"local.", argument.name}), value);
@@ -411,9 +417,10 @@ class SecretWalk {
       candidates_.values.push_back(
           {node, password, is_text ? Kind::password : Kind::literal, index});
     for (const auto& [literal, index] : context_.literals) {
-      candidates_.values.push_back({node, literal, Kind::literal, index});
+      candidates_.values.push_back(
+          {node, stored_ == Stored::description ? always_ : literal, Kind::literal, index});
       // A condition does not flow into its result, but may compare with the secret.
-      if (is_in_stored_) graph_.guess(literal);
+      if (stored_ == Stored::secret) graph_.guess(literal);
     }
     for (const auto& [object, index] : context_.objects)
       candidates_.values.push_back({node, object, Kind::object, index});
@@ -440,9 +447,9 @@ class SecretWalk {
   std::vector<NodeRef> comments_in_values_{};
   /// The values of the block that its schema or its module calls sensitive.
   std::set<NodeRef> sensitive_{};
-  /// Whether the block's type suggests a secret, and whether the current item may hold that.
+  /// Whether the block's type suggests a secret, and what the current item may hold of that.
   bool stores_secret_ = false;
-  bool is_in_stored_ = false;
+  Stored stored_ = Stored::nothing;
   /// May be null.
   const TraceSink* traces_ = nullptr;
   /// Those of the value that is being read.

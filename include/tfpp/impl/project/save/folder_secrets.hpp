@@ -14,6 +14,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <map>
 #include <memory>
 #include <set>
@@ -148,12 +149,15 @@ class FolderSecrets {
         modules->add_folder(folder);
       }
     }
-    modules->is_installed_ = true;
+    modules->manifests_ = manifests_;
+    modules->callers_ = callers_;
+    modules->callers_.emplace(source);
     return modules;
   }
 
   bool is_secret_input(std::string_view source, std::string_view name) {
-    if (manifests_.empty() || is_installed_ || source.empty() || is_local_source(source))
+    if (manifests_.empty() || source.empty() || is_local_source(source) ||
+        callers_.contains(source))
       return false;
     const auto [modules, is_new] = installed_.try_emplace(std::string(source));
     if (is_new) modules->second = read_installed(source);
@@ -162,7 +166,7 @@ class FolderSecrets {
   }
 
   /// Reads the folders that have been added.
-  const SecretIndex& index() {
+  SecretIndex& index() {
     while (!pending_.empty()) {
       const std::string folder = std::move(pending_.back());
       pending_.pop_back();
@@ -185,9 +189,8 @@ class FolderSecrets {
   std::map<std::string, ModuleManifest> manifests_{};
   /// The results of `read_installed`, by source.
   std::map<std::string, std::unique_ptr<FolderSecrets>> installed_{};
-  /// Whether this is such a result. It follows no further installed modules, which may form a
-  /// cycle.
-  bool is_installed_ = false;
+  /// For such a result, the sources that lead to it. They may form a cycle.
+  std::set<std::string, std::less<>> callers_{};
   std::set<std::string> seen_{};
   std::vector<std::string> pending_{};
 };

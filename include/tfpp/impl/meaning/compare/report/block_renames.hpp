@@ -160,13 +160,16 @@ class BlockRenames {
   void follow_moves(std::size_t index, const StatedMoves& moves) {
     Block& block = blocks_[index];
     if (block.partner != none || !block.node.as_block()) return;
-    for (const std::string& address : moves.path_from(block.address)) {
-      block.may_be_paired = false;
-      const std::size_t target = index_in(added_, address);
-      if (target == none || blocks_[target].partner != none) continue;
-      const BlockRef other = blocks_[target].node.as_block();
-      if (other && other.type() == block.node.as_block().type())
-        return link(index, target, Evidence::moved_block);
+    for (const bool with_parts : {false, true}) {
+      for (const std::string& address : moves.path_from(block.address, with_parts)) {
+        // The move of one instance may be from an earlier refactoring.
+        block.may_be_paired = block.may_be_paired && with_parts;
+        const std::size_t target = index_in(added_, address);
+        if (target == none || blocks_[target].partner != none) continue;
+        const BlockRef other = blocks_[target].node.as_block();
+        if (other && other.type() == block.node.as_block().type())
+          return link(index, target, Evidence::moved_block);
+      }
     }
   }
 

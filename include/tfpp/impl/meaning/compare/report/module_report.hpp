@@ -10,6 +10,7 @@
 #include <tfpp/impl/meaning/compare/report/text_replacement.hpp>
 #include <tfpp/impl/meaning/secrets/filtered_values.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <map>
 #include <set>
@@ -34,7 +35,6 @@ class ModuleReport {
   using Draft = ReportSections::Draft;
   using Evidence = BlockRenames::Evidence;
   using Kind = ReportSection::Kind;
-  using Move = ReportSection::Move;
 
   static constexpr std::size_t indentation = ReportSections::indentation;
 
@@ -179,13 +179,13 @@ class ModuleReport {
     const BlockRef block = after.node.as_block();
     if (!block || (block.row() != grammar::resource_block && block.row() != grammar::module_block))
       return;
-    if (moves_.is_moved_in_parts(before.address)) {
-      section.move = Move::in_parts;
-    } else if (after.evidence == Evidence::moved_block) {
-      section.move = Move::whole;
-    } else {
-      section.move = moves_.has_removed_block(before.address) ? Move::removed : Move::missing;
-    }
+    section.move = moves_.fate_of(before.address, before.node.as_block(), after.address, block);
+    const auto chooses_keys = [](const ReportItem& item) {
+      return item.path == "count" ||
+             item.path.substr(0, item.path.find_first_of(".[")) == "for_each";
+    };
+    if (section.move == ReportSection::Move::whole && std::ranges::any_of(items, chooses_keys))
+      section.move = ReportSection::Move::other_keys;
   }
 
   /// Returns whether each change only replaces the text that the rename replaces.

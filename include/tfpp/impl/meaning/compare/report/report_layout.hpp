@@ -9,6 +9,8 @@
 #include <tfpp/impl/meaning/compare/report/shared_changes.hpp>
 
 #include <cstddef>
+#include <cstdint>
+#include <initializer_list>
 #include <map>
 #include <set>
 #include <string>
@@ -18,14 +20,19 @@
 
 namespace tfpp::detail {
 
-/// Puts a report into its final order: the changes of single blocks, then those that many blocks
-/// share, and then a count.
+/// Puts a report into its final order: the unusual changes first, long lists of addresses last, and
+/// then a count.
 class ReportLayout {
  public:
   static std::string text_of(const Report& report) {
     ReportLayout layout(report);
-    layout.print_own_changes();
-    layout.print_shared_changes();
+    layout.sort_own_changes();
+    layout.print({Rank::rare, Rank::other_file, Rank::removed});
+    layout.print_shared_changes(/*with_additions=*/false);
+    layout.print({Rank::rare_addition, Rank::common});
+    layout.print_shared_changes(/*with_additions=*/true);
+    layout.print({Rank::addition, Rank::only_shared});
+    layout.out_ += layout.long_lists_;
     layout.print_count();
     return std::move(layout.out_);
   }
@@ -35,6 +42,17 @@ class ReportLayout {
   using Block = SharedChanges::Block;
 
   static constexpr std::size_t step = 4;
+
+  /// What a passage is about. A short report has only `rare` ones, in the order of its files.
+  enum class Rank : std::uint8_t {
+    rare,
+    other_file,
+    removed,
+    rare_addition,
+    common,
+    addition,
+    only_shared
+  };
 
   /// Some lines below the heading of a file.
   struct Passage {
@@ -52,12 +70,6 @@ class ReportLayout {
   }
 
   static std::string line_of(std::string_view content) { return printable_line(content) + '\n'; }
-
-  /// Returns whether two changes are inside one element of a list.
-  static bool are_in_one_element(const ReportItem& a, const ReportItem& b) {
-    const std::size_t end = a.path.rfind("].");
-    return end != std::string::npos && b.path.starts_with(a.path.substr(0, end + 2));
-  }
 
   /// Returns the items that are not shared, with their headings.
   static std::string own_items(const Block& block) {
@@ -94,6 +106,12 @@ class ReportLayout {
     std::string line = line_of((section.kind == Kind::removed ? "- " : "+ ") + section.address);
     if (section.kind == Kind::renamed)
       ReportText::insert_note(line, rename_note(section, section.old_address));
+    if (!block.lacks.empty()) {
+      std::string paths;
+      for (const std::string& path : block.lacks) (paths += paths.empty() ? "" : ", ") += path;
+      ReportText::insert_note(line,
+                              joined({"lacks ", paths, ", unlike other added blocks of its type"}));
+    }
     if (section.kind == Kind::added && has_shared_item(block))
       ReportText::insert_note(line, "also has shared arguments, see below");
     return line;
@@ -105,7 +123,8 @@ class ReportLayout {
     const ReportedFile& file = report_[block.file];
     std::string lines = own_items(block);
     const bool is_address_a_change = section.kind == Kind::renamed || section.items.empty();
-    if (lines.empty() && (block.is_address_shared || !is_address_a_change)) return {};
+    if (lines.empty() && block.lacks.empty() && (block.is_address_shared || !is_address_a_change))
+      return {};
     if (section.address.empty() && file.replaces_file_line) return lines;
     if (section.has_address_line) lines.insert(0, address_line(block));
     ReportText::insert_note(lines, section.location);
@@ -114,45 +133,76 @@ class ReportLayout {
     return indented(lines, file.indentation);
   }
 
-  [[nodiscard]] bool has_groups() const noexcept {
-    return !shared_.groups().empty() || !shared_.replaced().empty();
+  [[nodiscard]] Rank rank_of(const Block& block) const noexcept {
+    if (shared_.blocks().size() < SharedChanges::least_blocks || !block.lacks.empty())
+      return Rank::rare;
+    if (block.section->kind == Kind::removed) return Rank::removed;
+    if (block.section->kind != Kind::added)
+      return block.has_rare_change ? Rank::rare : Rank::common;
+    // An unusual argument of one among many added blocks is an exception.
+    if (block.has_rare_change && has_shared_item(block)) return Rank::rare;
+    return block.has_rare_change ? Rank::rare_addition : Rank::addition;
   }
 
-  void print_own_changes() {
-    // In a large report, a block comes first if few others have changed in the same place.
-    std::vector<Passage> rare;
-    std::vector<Passage> other_files;
-    std::vector<Passage> common;
-    std::vector<Passage> only_shared;
+  void sort_own_changes() {
+    const bool has_groups = !shared_.groups().empty() || !shared_.replaced().empty();
     auto block = shared_.blocks().begin();
     for (std::size_t file = 0; file < report_.size(); ++file) {
       if (report_[file].sections.empty()) {
-        (has_groups() ? other_files : rare).push_back({file, report_[file].text});
+        passages_[has_groups ? Rank::other_file : Rank::rare].push_back({file, report_[file].text});
         continue;
       }
       bool has_own = false;
       for (; block != shared_.blocks().end() && block->file == file; ++block) {
         std::string lines = own_lines(*block);
         if (lines.empty()) continue;
-        (block->has_rare_change ? rare : common).push_back({file, std::move(lines)});
+        passages_[rank_of(*block)].push_back({file, std::move(lines)});
         has_own = true;
       }
       if (!has_own)
-        (report_[file].is_created_or_removed ? other_files : only_shared).push_back({file});
+        passages_[report_[file].is_created_or_removed ? Rank::other_file : Rank::only_shared]
+            .push_back({file});
     }
     // The groups name these files too.
-    if (only_shared.size() >= SharedChanges::least_blocks) only_shared.clear();
-    std::size_t last_file = report_.size();
-    for (const std::vector<Passage>* passages : {&rare, &other_files, &common}) {
-      for (const auto& [file, lines] : *passages) {
-        if (std::exchange(last_file, file) != file) out_ += report_[file].heading;
+    if (passages_[Rank::only_shared].size() >= SharedChanges::least_blocks)
+      passages_.erase(Rank::only_shared);
+  }
+
+  void print(std::initializer_list<Rank> ranks) {
+    for (const Rank rank : ranks) {
+      for (const auto& [file, lines] : passages_[rank]) {
+        const std::string& heading = report_[file].heading;
+        if (rank == Rank::only_shared) {
+          if (!heading.empty())
+            out_ += joined({text::without_newline(heading), " (only shared changes)\n"});
+          continue;
+        }
+        if (std::exchange(last_file_, file) != file) out_ += heading;
         out_ += lines;
       }
     }
-    for (const Passage& passage : only_shared) {
-      const std::string_view heading = text::without_newline(report_[passage.file].heading);
-      if (!heading.empty()) out_ += joined({heading, " (only shared changes)\n"});
+  }
+
+  /// Prints the addresses of some blocks, or else says which list at the end of the report has
+  /// them.
+  void print_addresses(const std::vector<std::size_t>& blocks, std::size_t indentation,
+                       const std::set<std::size_t>& renamed = {}) {
+    constexpr std::size_t most_lines = 5;
+    last_file_ = report_.size();
+    const std::string lines = address_list(blocks, indentation, renamed);
+    if (text::lines_of(lines).size() <= most_lines) {
+      out_ += lines;
+      return;
     }
+    const std::string addresses = address_list(blocks, step, renamed);
+    const auto [list, is_new] =
+        list_names_.try_emplace(addresses, "list " + std::to_string(list_names_.size() + 1));
+    const std::string& first = shared_.blocks()[blocks.front()].section->address;
+    out_ += indented(
+        line_of(joined({first.empty() ? "file" : first, " and ", std::to_string(blocks.size() - 1),
+                        " more; see ", list->second, " below"})),
+        indentation);
+    if (is_new) long_lists_ += joined({list->second, ":\n", addresses});
   }
 
   /// Returns entries with commas between them, on as few lines as possible. Only a rename that fits
@@ -252,7 +302,7 @@ class ReportLayout {
                       indented("in these blocks:\n", step)});
       indentation += step;
     }
-    out_ += address_list(group.blocks, indentation);
+    print_addresses(group.blocks, indentation);
     out_ += new_locations(group.blocks, step);
   }
 
@@ -270,7 +320,8 @@ class ReportLayout {
     const ReportSection& first = *shared_.blocks()[blocks[0]].section;
     const std::size_t all = shared_.blocks().size();
     if (first.records_rename) return 2 * all + blocks.size();
-    const bool destroys = renamed.contains(blocks[0]) && first.move == ReportSection::Move::missing;
+    const bool destroys =
+        renamed.contains(blocks[0]) ? first.loses_object() : first.kind == Kind::removed;
     return (destroys || blocks.size() < SharedChanges::least_blocks ? 0 : all) + blocks.size();
   }
 
@@ -284,17 +335,18 @@ class ReportLayout {
   }
 
   void print_replaced(const SharedChanges::Replaced& replaced) {
-    out_ += wrapped_line({0, "~"}, joined({replaced.replacement.description(), " in ",
+    out_ += wrapped_line({0, "~"}, joined({replaced.description, " in ",
                                            std::to_string(replaced.count), " blocks:"}));
     for (const auto& [rank, where] : ranked_places(replaced)) {
       const std::vector<std::size_t>& blocks = replaced.blocks.at(where);
       out_ += wrapped_line({step}, where + ':');
-      out_ += address_list(blocks, 2 * step, replaced.renamed);
+      print_addresses(blocks, 2 * step, replaced.renamed);
       out_ += new_locations(blocks, 2 * step);
     }
   }
 
-  void print_shared_changes() {
+  /// @param with_additions Whether to print the groups of added blocks, or all the others.
+  void print_shared_changes(bool with_additions) {
     const std::size_t group_count = shared_.groups().size();
     std::multimap<std::size_t, std::size_t> ranked;
     for (const SharedChanges::Group& group : shared_.groups())
@@ -302,6 +354,8 @@ class ReportLayout {
     for (const SharedChanges::Replaced& replaced : shared_.replaced())
       ranked.emplace(ranked_places(replaced).begin()->first, ranked.size());
     for (const auto& [rank, index] : ranked) {
+      if ((index < group_count && shared_.groups()[index].kind == Kind::added) != with_additions)
+        continue;
       if (index < group_count) {
         print_group(shared_.groups()[index]);
       } else {
@@ -319,7 +373,7 @@ class ReportLayout {
       if (block.section->address.empty()) continue;
       ++counts[block.section->kind];
       ++total;
-      if (block.section->move == ReportSection::Move::missing) ++unmoved;
+      if (block.section->loses_object()) ++unmoved;
     }
     if (total <= most_without_count) return;
     const auto count = [&](Kind kind) { return std::to_string(counts[kind]); };
@@ -340,6 +394,12 @@ class ReportLayout {
   const Report& report_;
   SharedChanges shared_;
   std::set<std::string> named_locations_{};
+  std::map<Rank, std::vector<Passage>> passages_{};
+  /// The file under whose heading the last line stands.
+  std::size_t last_file_ = report_.size();
+  /// The name of each long list of addresses, and their lines.
+  std::map<std::string, std::string> list_names_{};
+  std::string long_lists_{};
   std::string out_{};
 };
 

@@ -9,6 +9,7 @@
 #include <tfpp/impl/meaning/compare/canonical_form.hpp>
 #include <tfpp/impl/meaning/compare/report/json_source.hpp>
 #include <tfpp/impl/meaning/compare/report/reported_value.hpp>
+#include <tfpp/impl/meaning/compare/secret_reads.hpp>
 #include <tfpp/impl/meaning/secrets/secret_nodes.hpp>
 
 #include <cstddef>
@@ -49,6 +50,7 @@ class ReportedExpression {
       value.hide();
     } else if (!read_json_text(node, value, /*has_password=*/true)) {
       hide_secret_lines(value);
+      if (secret_ != nullptr) value.own_secret_reads = secret_reads_in(node, *secret_);
     }
     return value;
   }
@@ -72,7 +74,8 @@ class ReportedExpression {
   }
   [[nodiscard]] bool has_secret(const SyntaxNode& node) const {
     bool found = false;
-    if (secret_ != nullptr) visit(node, [&](const SyntaxNode& part) { found |= is_secret(part); });
+    if (secret_ != nullptr && secret_->has_pieces_in(node_))
+      visit(node, [&](const SyntaxNode& part) { found |= is_secret(part); });
     return found;
   }
 
@@ -99,6 +102,8 @@ class ReportedExpression {
                kind == SyntaxKind::for_tuple || kind == SyntaxKind::for_object) {
       add_operands(node, value);
     }
+    if (value.parts.empty() && secret_ != nullptr)
+      value.own_secret_reads = secret_reads_in(node, *secret_);
     return value;
   }
 
@@ -175,14 +180,16 @@ class ReportedExpression::JsonReader {
  public:
   /// @param has_password Whether to search the text for secrets.
   /// @param copies If not null, the strings that have a copy of these secrets are hidden too.
-  JsonReader(JsonSource& source, bool has_password, const SecretFilter* copies = nullptr)
-      : source_(source), copies_(copies) {
+  /// @param secret If not null, it says which references yield a secret.
+  JsonReader(JsonSource& source, bool has_password, const SecretFilter* copies = nullptr,
+             const SecretNodes* secret = nullptr)
+      : source_(source), copies_(copies), secret_(secret) {
     if (!has_password) return;
     is_secret_.resize(source.source().size());
     SecretLines lines(source.source());
-    for (const std::string_view secret : lines.with_suspects().values()) {
-      const auto begin = static_cast<std::size_t>(secret.data() - source.source().data());
-      for (std::size_t at = begin; at < begin + secret.size(); ++at) is_secret_[at] = true;
+    for (const std::string_view one : lines.with_suspects().values()) {
+      const auto begin = static_cast<std::size_t>(one.data() - source.source().data());
+      for (std::size_t at = begin; at < begin + one.size(); ++at) is_secret_[at] = true;
     }
   }
 
@@ -220,7 +227,7 @@ class ReportedExpression::JsonReader {
   bool read_single(const Token& token, ReportedValue& value) {
     const ParsedSyntax parsed = parse_expression(token.hcl);
     if (token.hcl.empty() || !parsed.ok()) return false;
-    value = ReportedExpression(parsed.tree()).root();
+    value = ReportedExpression(parsed.tree(), secret_).root();
     if (token.kind == '"' && value.kind != Kind::text && !value.is_json_text &&
         !source_.has_templates()) {
       // Such a string is no number or bool, whatever the interpolation yields.
@@ -272,6 +279,7 @@ class ReportedExpression::JsonReader {
 
   JsonSource& source_;
   const SecretFilter* copies_;
+  const SecretNodes* secret_;
   /// For each byte of the source. It is empty if the text has no password.
   std::vector<bool> is_secret_{};
 };
@@ -283,7 +291,7 @@ inline bool ReportedExpression::read_json_text(const SyntaxNode& node, ReportedV
     return false;
   JsonSource source(tree_, node);
   ReportedValue decoded;
-  if (!JsonReader(source, has_password, value.copies).read_all(decoded)) return false;
+  if (!JsonReader(source, has_password, value.copies, secret_).read_all(decoded)) return false;
   // A short array such as "[1]" may not be meant as JSON, and is clear as it is.
   if (!has_password && value.text.find_first_of("\"\n") == std::string::npos) return false;
   if (has_password && !decoded.has_secret()) return false;

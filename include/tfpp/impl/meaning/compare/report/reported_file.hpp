@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/language/credentials/secret_filter.hpp>
+
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -31,7 +34,16 @@ inline bool is_below(const ReportItem& item, const ReportItem& heading) noexcept
 struct ReportSection {
   enum class Kind : std::uint8_t { changed, added, removed, renamed };
   /// What the compared files say about the object of a renamed block.
-  enum class Move : std::uint8_t { not_needed, missing, removed, in_parts, whole };
+  enum class Move : std::uint8_t {
+    not_needed,
+    missing,
+    destroyed,  ///< A `removed` block destroys it.
+    unfit,      ///< Its moves lead to keys that the new block cannot have.
+    removed,    ///< A `removed` block takes it out of the state.
+    in_parts,
+    whole,
+    other_keys,  ///< The whole block moves, but its `count` or `for_each` changes.
+  };
 
   /// It is empty for the values and comments of the file itself.
   std::string address{};
@@ -53,6 +65,11 @@ struct ReportSection {
   std::string name{};
   bool is_certain = false;
   Move move = Move::not_needed;
+
+  /// Returns whether Terraform destroys the object of the old address.
+  [[nodiscard]] bool loses_object() const noexcept {
+    return move == Move::missing || move == Move::destroyed || move == Move::unfit;
+  }
 };
 
 /// The part of a report about one file, or about the whole configuration of a module.
@@ -68,6 +85,8 @@ struct ReportedFile {
   std::vector<ReportSection> sections{};
   /// Finished lines, for a change that is not about blocks.
   std::string text{};
+  /// The values that the sections hide. It may be null.
+  std::shared_ptr<const SecretFilter> hidden{};
 };
 
 /// What a report says, before the changes that many blocks share are combined.

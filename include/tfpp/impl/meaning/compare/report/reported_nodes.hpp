@@ -126,9 +126,7 @@ class ReportedNodes {
       // `SecretWalk` reads any other string as a literal, so its pieces are not those of this tree.
       const bool has_same_tree = is_template || node.is_expression();
       if (parsed.ok()) {
-        const SecretNodes* pieces =
-            has_same_tree && secret_.has_pieces_in(node) ? &secret_ : nullptr;
-        return ReportedExpression(parsed.tree(), pieces, node)
+        return ReportedExpression(parsed.tree(), has_same_tree ? &secret_ : nullptr, node)
             .root(secret_.with_password.contains(node), secret_.copies_in(node));
       }
       if (node.is_expression()) return reported_word(node.text());

@@ -58,6 +58,8 @@ struct ReportedValue {
   bool is_in_json_string = false;
   /// Whether a key "//" of this object is an ordinary key, as it is in an expression.
   bool is_data = false;
+  /// For a value without parts, how many of its references yield a secret.
+  std::uint32_t own_secret_reads = 0;
 
   /// Returns whether this is a text with several lines.
   [[nodiscard]] bool is_script() const noexcept {
@@ -76,6 +78,17 @@ struct ReportedValue {
   [[nodiscard]] bool has_secret() const {
     return has([](const ReportedValue& one) {
       return one.kind == Kind::hidden || !one.unscreened_text.empty();
+    });
+  }
+  [[nodiscard]] std::size_t secret_reads() const noexcept {
+    std::size_t count = own_secret_reads;
+    for (const ReportedValue& part : parts) count += part.secret_reads();
+    return count;
+  }
+  /// Returns whether a string or a number is written in it.
+  [[nodiscard]] bool has_literal() const {
+    return has([](const ReportedValue& one) {
+      return one.kind == Kind::text || one.hcl.find_first_of("-0123456789") == 0;
     });
   }
   /// Returns whether there are members, elements or lines that can be compared one by one.

@@ -3,10 +3,12 @@
 
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/text/lines.hpp>
+#include <tfpp/impl/language/credentials/secret_text.hpp>
 #include <tfpp/impl/meaning/compare/report/report_text.hpp>
 #include <tfpp/impl/meaning/compare/report/reported_file.hpp>
 #include <tfpp/impl/meaning/compare/report/text_replacement.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <map>
 #include <set>
@@ -21,11 +23,22 @@ namespace tfpp::detail {
 /// @param from The old address, or nothing.
 inline std::string rename_note(const ReportSection& section, std::string_view from) {
   constexpr std::string_view about_moves[] = {
-      "", "; no moved block here, and without one Terraform destroys the old object",
+      "",
+      "; no moved block here, and without one Terraform destroys the old object",
+      "; no moved block, and with its removed block Terraform destroys the old object",
+      "; its moved block does not fit count and for_each, so Terraform destroys the old object",
       "; no moved block, but a removed block takes the old object out of the state",
-      "; has moved blocks only for single instances or resources", "; has a moved block"};
+      "; has moved blocks only for single instances or resources, so Terraform destroys any others",
+      "; has a moved block",
+      "; has a moved block, but Terraform destroys any instance whose key is gone"};
   return joined({section.is_certain ? "" : "probably ", "renamed", from.empty() ? "" : " from ",
                  from, about_moves[static_cast<std::size_t>(section.move)]});
+}
+
+/// Returns whether two changes are inside one element of a list.
+inline bool are_in_one_element(const ReportItem& a, const ReportItem& b) {
+  const std::size_t end = a.path.rfind("].");
+  return end != std::string::npos && b.path.starts_with(a.path.substr(0, end + 2));
 }
 
 /// Finds the changes of a report that many blocks share. It refers to the report.
@@ -47,6 +60,8 @@ class SharedChanges {
     bool is_address_shared = false;
     /// Whether it has a change at a path where few other blocks have one.
     bool has_rare_change = false;
+    /// For an added block: the paths that nearly all other added blocks of its type have.
+    std::vector<std::string> lacks{};
   };
 
   /// Changes that the same blocks have.
@@ -61,7 +76,7 @@ class SharedChanges {
 
   /// A replacement, and the blocks that have it, by where in a block it is.
   struct Replaced {
-    TextReplacement replacement{};
+    std::string description{};
     std::map<std::string, std::vector<std::size_t>> blocks{};
     /// The blocks in whose names the text is replaced.
     std::set<std::size_t> renamed{};
@@ -71,6 +86,8 @@ class SharedChanges {
   /// Takes O(n log n) time.
   explicit SharedChanges(const Report& report) {
     for (std::size_t file = 0; file < report.size(); ++file) {
+      if (report[file].hidden != nullptr && !report[file].hidden->empty())
+        hidden_.insert(report[file].hidden.get());
       for (const ReportSection& section : report[file].sections)
         blocks_.push_back({file, &section, std::vector<bool>(section.items.size())});
     }
@@ -86,6 +103,7 @@ class SharedChanges {
     find_replacements(equal);
     combine(equal);
     mark_rare_changes();
+    find_lacking();
   }
 
   [[nodiscard]] const std::vector<Block>& blocks() const noexcept { return blocks_; }
@@ -105,36 +123,58 @@ class SharedChanges {
     bool is_shared = false;
     /// False if its block has the same change more often than the other blocks do.
     bool may_be_shared = true;
+    /// What names the element of a list that it is in, such as `name = "PORT"`.
+    std::string element{};
   };
 
   struct EqualEntries {
     Entries entries{};
     bool with_indexes = true;
+    /// The name that the element has in all blocks, if the lines do not have it.
+    std::string element{};
   };
 
   [[nodiscard]] const ReportSection& section_of(const Entry& entry) const noexcept {
     return *blocks_[entry.block].section;
   }
 
+  /// Returns whether some lines quote a value that the report hides in another block.
+  [[nodiscard]] bool is_hidden_elsewhere(std::string_view lines) const {
+    return std::ranges::any_of(
+        hidden_, [&](const SecretFilter* one) { return one->has_quoted_copy(lines); });
+  }
+
   void add_entries(std::size_t block) {
     const ReportSection& section = *blocks_[block].section;
     if (section.kind == Kind::renamed || section.items.empty()) entries_.push_back({block});
     const ReportItem* heading = nullptr;
+    // Only the first change in an element has the note with its name.
+    const ReportItem* noted = nullptr;
     for (const ReportItem& item : section.items) {
       if (heading != nullptr && !is_below(item, *heading)) heading = nullptr;
+      if (noted != nullptr && noted != heading && !are_in_one_element(*noted, item))
+        noted = nullptr;
+      if (!item.notes.empty()) noted = &item;
       if (item.is_heading) {
         heading = &item;
       } else {
         entries_.push_back({block, &item, heading});
+        if (noted != nullptr) entries_.back().element = noted->notes[0];
       }
     }
   }
 
   static std::string without_indexes(std::string_view path) {
     std::string out;
+    bool is_quoted = false;
     for (std::size_t at = 0; at < path.size(); ++at) {
       out += path[at];
-      if (path[at] != '[') continue;
+      if (is_quoted && path[at] == '\\' && at + 1 < path.size()) {
+        out += path[++at];
+        continue;
+      }
+      if (path[at] == '"') is_quoted = !is_quoted;
+      if (is_quoted || path[at] != '[') continue;
       const std::size_t end = path.find_first_not_of("0123456789", at + 1);
       if (end == at + 1 || end == std::string_view::npos || path[end] != ']') continue;
       out += "...";
@@ -218,27 +258,49 @@ class SharedChanges {
     return all;
   }
 
+  /// Returns the few blocks that have more of some entries than most blocks do.
+  [[nodiscard]] std::set<std::size_t> with_extra_changes(const Entries& entries) const {
+    std::map<std::size_t, std::size_t> times_by_block;
+    for (const std::size_t index : entries) ++times_by_block[entries_[index].block];
+    std::map<std::size_t, std::size_t> blocks_by_times;
+    for (const auto& [block, times] : times_by_block) ++blocks_by_times[times];
+    std::size_t usual = blocks_by_times.begin()->first;
+    for (const auto& [times, count] : blocks_by_times)
+      if (count > blocks_by_times.at(usual)) usual = times;
+    std::set<std::size_t> out;
+    for (const auto& [block, times] : times_by_block)
+      if (times > usual && blocks_by_times[times] < least_blocks) out.insert(block);
+    return out;
+  }
+
   /// If most blocks open one rule and a few open two, a list of addresses would hide the second.
   void set_aside_extra_changes() {
     for (const auto& [lines, entries] : by_lines(/*with_indexes=*/false)) {
-      std::map<std::size_t, std::size_t> times_by_block;
-      for (const std::size_t index : entries) ++times_by_block[entries_[index].block];
-      std::map<std::size_t, std::size_t> blocks_by_times;
-      for (const auto& [block, times] : times_by_block) ++blocks_by_times[times];
-      std::size_t usual = blocks_by_times.begin()->first;
-      for (const auto& [times, count] : blocks_by_times)
-        if (count > blocks_by_times.at(usual)) usual = times;
-      for (const std::size_t index : entries) {
-        const std::size_t times = times_by_block[entries_[index].block];
-        if (times > usual && blocks_by_times[times] < least_blocks)
-          entries_[index].may_be_shared = false;
-      }
+      const std::set<std::size_t> extra = with_extra_changes(entries);
+      for (const std::size_t index : entries)
+        if (extra.contains(entries_[index].block)) entries_[index].may_be_shared = false;
     }
   }
 
   void find_equal(bool with_indexes, std::vector<EqualEntries>& found) {
-    for (auto& [lines, entries] : by_lines(with_indexes))
-      if (share(entries)) found.push_back({std::move(entries), with_indexes});
+    for (const auto& [lines, all] : by_lines(with_indexes)) {
+      for (auto& [element, entries] :
+           by_usual(all, [](const Entry& entry) { return entry.element; }))
+        if (share(entries))
+          found.push_back({std::move(entries), with_indexes, with_indexes ? "" : element});
+    }
+  }
+
+  /// Splits entries by a trait, if one value of it is usual. A few blocks with another value are
+  /// then exceptions. Otherwise each block has its own value, and all entries have the empty one.
+  [[nodiscard]] std::map<std::string, Entries> by_usual(
+      const Entries& entries, FunctionRef<std::string(const Entry&)> trait) const {
+    std::map<std::string, Entries> all;
+    for (const std::size_t index : entries) all[trait(entries_[index])].push_back(index);
+    const std::size_t count = blocks_of(entries).size();
+    for (const auto& [value, own] : all)
+      if (2 * blocks_of(own).size() > count) return all;
+    return {{"", entries}};
   }
 
   /// @param may_be_whole Whether replacing the whole text counts.
@@ -327,32 +389,64 @@ class SharedChanges {
     return joined({path_of(*entry.heading, section, with_indexes), needs_dot ? "." : "", own});
   }
 
-  /// Returns the exact path of a change, and its values if they are short.
+  /// Returns the exact path of a change with its element, and its values if they are short.
   [[nodiscard]] std::string path_with_values(const Entry& entry) const {
     constexpr std::size_t longest = 200;
     const ReportItem& item = *entry.item;
-    std::string path = whole_path_of(entry, /*with_indexes=*/true);
-    if (item.before.size() + item.after.size() > longest) return path;
+    std::string path = with_element(whole_path_of(entry, /*with_indexes=*/true), entry.element);
+    if (item.before.size() + item.after.size() > longest || is_hidden_elsewhere(item.lines))
+      return path;
     return joined({path, " (", text::without_newline(item.before), " -> ",
                    text::without_newline(item.after), ")"});
   }
 
-  void add_replaced(const TextReplacement& replacement, const Entries& entries) {
+  static std::string with_element(const std::string& path, const std::string& element) {
+    return element.empty() ? path : joined({path, " (", element, ")"});
+  }
+
+  /// Adds to `places` what the report calls the place of each of some entries with one path.
+  void name_places(const Entries& all, std::map<std::size_t, std::set<std::string>>& places) const {
     // A text that only a few blocks have in that place may have been replaced by mistake.
     constexpr std::size_t most_with_values = 3;
-    const std::map<std::string, std::size_t> counts = count_paths(entries);
-    Replaced& out = replaced_.emplace_back(Replaced{replacement});
+    const auto exact_path = [this](const Entry& entry) {
+      return whole_path_of(entry, /*with_indexes=*/true);
+    };
+    const auto identity = [&](const Entry& entry) {
+      return entry.element.empty() ? exact_path(entry) : entry.element;
+    };
+    for (const auto& [usual, entries] : by_usual(all, identity)) {
+      const Entry& first = entries_[entries.front()];
+      bool has_one_index = true;
+      for (const std::size_t index : entries)
+        has_one_index = has_one_index && exact_path(entries_[index]) == exact_path(first);
+      const std::string name =
+          with_element(whole_path_of(first, has_one_index), usual.empty() ? "" : first.element);
+      const bool is_rare = blocks_of(entries).size() <= most_with_values;
+      const std::set<std::size_t> extra = with_extra_changes(entries);
+      for (const std::size_t index : entries) {
+        const Entry& entry = entries_[index];
+        places[entry.block].insert(is_rare || extra.contains(entry.block) ? path_with_values(entry)
+                                                                          : name);
+      }
+    }
+  }
+
+  void add_replaced(const TextReplacement& replacement, const Entries& entries) {
+    Replaced& out = replaced_.emplace_back(Replaced{replacement.description()});
+    if (is_hidden_elsewhere(out.description))
+      out.description = joined({hidden_text, " is replaced by ", hidden_text});
     std::map<std::size_t, std::set<std::string>> paths;
-    for (const std::size_t index : entries) {
+    std::map<std::string, Entries> by_path;
+    for (const std::size_t index : std::set(entries.begin(), entries.end())) {
       const Entry& entry = entries_[index];
-      const std::string path = whole_path_of(entry);
-      std::set<std::string>& own = paths[entry.block];
+      paths.try_emplace(entry.block);
       if (entry.item == nullptr) {
         out.renamed.insert(entry.block);
       } else {
-        own.insert(counts.at(path) <= most_with_values ? path_with_values(entry) : path);
+        by_path[whole_path_of(entry)].push_back(index);
       }
     }
+    for (const auto& [path, own] : by_path) name_places(own, paths);
     out.count = paths.size();
     for (const auto& [block, own] : paths) {
       std::string where;
@@ -383,7 +477,14 @@ class SharedChanges {
       std::string& lines = groups_[at->second].lines;
       if (std::exchange(last_headings[at->second], entry.heading) != entry.heading)
         lines += lines_of(entry.heading, section, one->with_indexes);
-      lines += lines_of(entry.item, section, one->with_indexes);
+      std::string own = lines_of(entry.item, section, one->with_indexes);
+      if (is_hidden_elsewhere(own)) {
+        own = joined({own.substr(0, own.find_first_not_of(' ') + 2),
+                      text::printable(path_of(*entry.item, section, one->with_indexes)), ": ",
+                      hidden_text, "\n"});
+      }
+      if (!own.empty()) ReportText::insert_note(own, one->element);
+      lines += own;
     }
   }
 
@@ -391,7 +492,13 @@ class SharedChanges {
     std::map<std::string, Entries> by_path;
     for (std::size_t index = 0; index < entries_.size(); ++index) {
       const Entry& entry = entries_[index];
-      if (!entry.is_shared) by_path[key_of(entry, whole_path_of(entry))].push_back(index);
+      if (entry.is_shared) continue;
+      // Removing an argument is another change than giving it a new value.
+      const std::string_view lines =
+          entry.item == nullptr ? "" : std::string_view(entry.item->lines);
+      const std::string_view sign =
+          lines.substr((std::min)(lines.find_first_not_of(' '), lines.size()), 1);
+      by_path[key_of(entry, joined({sign, whole_path_of(entry)}))].push_back(index);
     }
     for (const auto& [path, entries] : by_path) {
       const std::vector<std::size_t> blocks = blocks_of(entries);
@@ -400,6 +507,28 @@ class SharedChanges {
     }
   }
 
+  /// Otherwise the reader would have to compare a list of 499 addresses with one of 500.
+  void find_lacking() {
+    std::map<std::string_view, std::vector<std::size_t>> by_type;
+    for (std::size_t block = 0; block < blocks_.size(); ++block)
+      if (blocks_[block].section->kind == Kind::added && blocks_[block].section->has_address_line)
+        by_type[blocks_[block].section->type].push_back(block);
+    for (const auto& [type, all] : by_type) {
+      std::map<std::string, std::set<std::size_t>> owners;
+      for (const std::size_t block : all)
+        for (const ReportItem& item : blocks_[block].section->items)
+          owners[item.path.substr(0, item.path.find('['))].insert(block);
+      for (const auto& [path, own] : owners) {
+        const std::size_t lacking = all.size() - own.size();
+        if (lacking == 0 || lacking >= least_blocks || lacking * least_blocks > own.size())
+          continue;
+        for (const std::size_t block : all)
+          if (!own.contains(block)) blocks_[block].lacks.push_back(path);
+      }
+    }
+  }
+
+  std::set<const SecretFilter*> hidden_{};
   std::vector<Block> blocks_{};
   std::vector<Entry> entries_{};
   std::vector<Group> groups_{};

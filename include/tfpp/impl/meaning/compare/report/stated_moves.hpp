@@ -5,8 +5,11 @@
 #include <tfpp/document.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
 #include <tfpp/impl/language/syntax/address/instance_address.hpp>
+#include <tfpp/impl/meaning/compare/report/reported_file.hpp>
 
+#include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <set>
@@ -19,68 +22,127 @@ namespace tfpp::detail {
 /// What the `moved` and `removed` blocks of a module say about its resources and module calls.
 class StatedMoves {
  public:
+  using Move = ReportSection::Move;
+
   void add(const Document& file) {
     for (const BlockView& moved : file.blocks(grammar::moved_block.name)) {
       const End from = end_in(moved, "from");
-      const End to = end_in(moved, "to");
-      if (from.block == to.block) continue;
-      if (from.is_part) moved_in_parts_.insert(from.block);
-      // A resource that enters or leaves a module is no longer a block of these files.
-      if (from.is_in_module == to.is_in_module) {
-        targets_.emplace(from.block, to.block);
-      } else if (to.is_in_module) {
-        targets_.emplace(from.block, std::string());
-      }
+      moves_.emplace(from.block, Statement{from, end_in(moved, "to")});
     }
-    for (const BlockView& removed : file.blocks(grammar::removed_block.name))
-      if (const End from = end_in(removed, "from"); !from.is_part) removed_.insert(from.block);
+    for (const BlockView& removed : file.blocks(grammar::removed_block.name)) {
+      const End from = end_in(removed, "from");
+      const bool destroys = removed.block("lifecycle").get("destroy").try_as<bool>().value_or(true);
+      if (!from.is_part()) removed_.emplace(from.block, destroys ? Move::destroyed : Move::removed);
+    }
   }
 
-  /// Returns where the moves lead from an address, step by step. An empty address stands for
-  /// the inside of a module.
-  [[nodiscard]] std::vector<std::string> path_from(const std::string& address) const {
-    // Moves may form a cycle.
-    constexpr std::size_t most_steps = 32;
+  /// Returns the blocks to which the moves lead from a block, step by step.
+  /// @param with_parts Whether moves of its instances or its contents count.
+  [[nodiscard]] std::vector<std::string> path_from(const std::string& address,
+                                                   bool with_parts) const {
     std::vector<std::string> path{address};
     for (std::size_t at = 0; at < path.size(); ++at) {
-      for (auto [next, end] = targets_.equal_range(path[at]);
-           next != end && path.size() <= most_steps; ++next)
-        path.push_back(next->second);
+      for (auto [next, end] = moves_.equal_range(path[at]);
+           next != end && path.size() <= most_steps; ++next) {
+        const auto& [from, to] = next->second;
+        if (to.block == from.block || (from.is_part() && !with_parts)) continue;
+        // A resource that enters or leaves a module is no longer a block of these files.
+        path.push_back(from.is_in_module == to.is_in_module ? to.block : std::string());
+      }
     }
     path.erase(path.begin());
     return path;
   }
 
-  [[nodiscard]] bool has_removed_block(const std::string& address) const {
-    return removed_.contains(address);
-  }
-
-  /// Returns whether a move names an instance of the block, or something inside it.
-  [[nodiscard]] bool is_moved_in_parts(const std::string& address) const {
-    return moved_in_parts_.contains(address);
+  /// Says what becomes of the objects of `before` if it is renamed to `after`.
+  [[nodiscard]] Move fate_of(const std::string& from, BlockRef before, const std::string& to,
+                             BlockRef after) const {
+    const Keys old_keys = keys_of(before);
+    const auto arrives = [&](const std::string& key) {
+      const End end = destination_of({from, key});
+      return end.block == to && !end.is_in_module && kind_of(end.key) == keys_of(after);
+    };
+    // No statement names these keys, so only the moves of the whole block apply to them.
+    if (arrives(old_keys == Keys::none ? "" : old_keys == Keys::numbers ? "[]" : "[\""))
+      return Move::whole;
+    std::vector<std::string> path = path_from(from, /*with_parts=*/true);
+    const bool has_move = std::ranges::count(path, to) != 0;
+    if (!has_move) return removed_.contains(from) ? removed_.at(from) : Move::missing;
+    path.push_back(from);
+    for (const std::string& block : std::set(path.begin(), path.end())) {
+      for (auto [next, end] = moves_.equal_range(block); next != end; ++next) {
+        const End& start = next->second.from;
+        if (start.is_in_module ? next->second.to.block == to
+                               : kind_of(start.key) == old_keys && arrives(start.key))
+          return Move::in_parts;
+      }
+    }
+    return Move::unfit;
   }
 
  private:
+  /// Moves may form a cycle.
+  static constexpr std::size_t most_steps = 32;
+
+  enum class Keys : std::uint8_t { none, numbers, texts };
+
   /// The `from` or the `to` of a block.
   struct End {
     /// The address of the resource or the module call in these files.
     std::string block{};
+    std::string key{};
     bool is_in_module = false;
-    /// Whether it is inside that module call, or is one instance.
-    bool is_part = false;
+
+    /// Returns whether it is inside that module call, or is one instance.
+    [[nodiscard]] bool is_part() const noexcept { return is_in_module || !key.empty(); }
+  };
+
+  struct Statement {
+    End from{};
+    End to{};
   };
 
   static End end_in(const BlockView& block, std::string_view argument) {
     const std::string_view text = argument_text_of(node_of(block), argument);
     const std::optional<InstanceAddress> parsed = InstanceAddress::parse(text);
     if (!parsed || parsed->steps.empty()) return {std::string(text)};
-    const bool is_in_module = parsed->steps.size() > 1;
-    return {parsed->steps[0].name, is_in_module, is_in_module || !parsed->steps[0].key.empty()};
+    return {parsed->steps[0].name, parsed->steps[0].key, parsed->steps.size() > 1};
   }
 
-  std::set<std::string> moved_in_parts_{};
-  std::multimap<std::string, std::string> targets_{};
-  std::set<std::string> removed_{};
+  static Keys keys_of(BlockRef block) {
+    const BlockView view(block);
+    if (view.get("count").exists()) return Keys::numbers;
+    return view.get("for_each").exists() ? Keys::texts : Keys::none;
+  }
+
+  static Keys kind_of(std::string_view key) noexcept {
+    if (key.empty()) return Keys::none;
+    return key.starts_with("[\"") ? Keys::texts : Keys::numbers;
+  }
+
+  /// If either end of a move has a key, both mean one instance. Any other move keeps the keys.
+  [[nodiscard]] End destination_of(End instance) const {
+    for (std::size_t step = 0; step < most_steps && !instance.is_in_module; ++step) {
+      std::optional<End> next;
+      for (auto [at, end] = moves_.equal_range(instance.block); at != end; ++at) {
+        const auto& [from, to] = at->second;
+        if (from.is_in_module) continue;
+        if (from.key.empty() && to.key.empty()) {
+          if (!next) next = {to.block, instance.key, to.is_in_module};
+        } else if (from.key == instance.key) {
+          next = to;
+          break;
+        }
+      }
+      if (!next) break;
+      instance = *next;
+    }
+    return instance;
+  }
+
+  /// By the block at which they start.
+  std::multimap<std::string, Statement> moves_{};
+  std::map<std::string, Move> removed_{};
 };
 
 }  // namespace tfpp::detail

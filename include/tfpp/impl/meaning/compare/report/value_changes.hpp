@@ -131,7 +131,8 @@ class ValueChanges {
     if (are(Kind::list)) return compare_elements(place, before, after);
     if (is_one_of_several(before, after)) return compare_elements(place, in_list(before), after);
     if (is_one_of_several(after, before)) return compare_elements(place, before, in_list(after));
-    if (are(Kind::text) && (before.is_script() || after.is_script()))
+    if (are(Kind::text) && (before.is_script() || after.is_script()) &&
+        before.secret_reads() == after.secret_reads())
       return compare_scripts(place, before, after);
     const bool has_same_frame =
         before.kind == after.kind && before.text == after.text && before.expands == after.expands;
@@ -141,6 +142,11 @@ class ValueChanges {
         differ_in_structure_only(before, after))
       return compare_operands(place, before, after);
     print_both(place, before, after);
+  }
+
+  /// Returns whether a version may have written out a secret to which the other one refers.
+  static bool may_spell_secret_of(const ReportedValue& one, const ReportedValue& other) {
+    return one.secret_reads() < other.secret_reads() && one.has_literal();
   }
 
   /// Prints both versions, on one line if they are short. A secret in either hides both, because
@@ -153,6 +159,10 @@ class ValueChanges {
       return out_.add(start, joined({hidden_text, " -> ", hidden_text}));
     const std::string old_line = before.one_line();
     const std::string new_line = after.one_line();
+    if (may_spell_secret_of(before, after))
+      return out_.add(start, joined({hidden_text, " -> ", new_line}));
+    if (may_spell_secret_of(after, before))
+      return out_.add(start, joined({old_line, " -> ", hidden_text}));
     if (before.kind == Kind::text && after.kind == Kind::text) {
       out_.set_texts(before.text, after.text);
     } else {
@@ -298,6 +308,11 @@ class ValueChanges {
     for (const SiblingIndexes& pair : pairs) moves += pair.has_moved && !is_other(pair) ? 1U : 0U;
     const bool lists_moves = !place.is_set && moves <= most_single_moves;
     const std::size_t from = out_.size();
+    const bool hides_removed = may_spell_secret_of(before, after);
+    const bool hides_added = may_spell_secret_of(after, before);
+    const auto shown = [](const ReportedValue& element, bool is_hidden) {
+      return is_hidden && element.has_literal() ? reported_word(hidden_text) : element;
+    };
     for (const SiblingIndexes& pair : pairs) {
       if (!is_other(pair)) {
         compare_element(element_of(place, pair.after), before.parts[pair.before],
@@ -306,9 +321,11 @@ class ValueChanges {
         continue;
       }
       if (pair.before != unmatched)
-        print_whole("-", element_of(place, pair.before), before.parts[pair.before]);
+        print_whole("-", element_of(place, pair.before),
+                    shown(before.parts[pair.before], hides_removed));
       if (pair.after != unmatched)
-        print_whole("+", element_of(place, pair.after), after.parts[pair.after]);
+        print_whole("+", element_of(place, pair.after),
+                    shown(after.parts[pair.after], hides_added));
     }
     if (moves != 0 && !lists_moves && (!place.is_set || out_.size() == from))
       print_remark(place, "the elements are in a different order");

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: BSL-1.0
+#include "compared_side.hpp"
+
+#include "commands.hpp"
+#include <tfpp/access.hpp>
+#include <tfpp/edit.hpp>
+#include <tfpp/impl/base/system.hpp>
+#include <tfpp/impl/base/text/lines.hpp>
+#include <tfpp/load_directory.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <set>
+#include <utility>
+
+namespace tfpp_command {
+namespace {
+
+/// Returns the comments at the top of a file, and those between its blocks.
+std::vector<std::string> comments_outside_blocks(const tfpp::Document& file) {
+  std::vector<std::string> comments = file.comments();
+  tfpp::detail::tree_of(file).for_each(
+      [&](std::size_t at) {
+        const auto comment = tfpp::detail::tape_of(file).cursor<tfpp::detail::CommentRef>(at);
+        if (!comment.value()) comments.emplace_back(comment.text());
+      },
+      [](std::uint32_t /*entry*/) {});
+  return comments;
+}
+
+}  // namespace
+
+bool is_native_file(const tfpp::Document& file) {
+  return tfpp::detail::DocumentAccess::source(file).syntax == tfpp::Syntax::native;
+}
+
+ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>& target,
+                     const tfpp::Schemas* schemas, ErrorText errors) {
+  if (!is_directory_path(path)) {
+    ComparedSide file{.configuration = valid_file(path, target, schemas, errors),
+                      .directory = folder_of_file(path)};
+    file.is_native = is_native_file(file.configuration);
+    file.needed = needed_paths_of_file(path, file.configuration, schemas);
+    return file;
+  }
+  tfpp::LoadedDirectory loaded = valid_module(path, target, schemas, errors);
+  std::vector<NeededPath> needed = needed_paths_of_tree(loaded, schemas);
+  std::set<std::string> read;
+  bool has_native_file = false;
+  std::multimap<std::string, std::string> comments;
+  for (const tfpp::LoadedFile& file : loaded.files()) {
+    read.insert(file.path);
+    if (file.document.kind() != tfpp::FileKind::configuration) continue;
+    has_native_file = has_native_file || is_native_file(file.document);
+    for (const std::string& comment : comments_outside_blocks(file.document))
+      for (const std::string_view line : tfpp::detail::text::lines_of(comment))
+        comments.emplace(tfpp::detail::text::without_newline(line), file.path);
+  }
+  std::set<std::string> all = read;
+  for (std::string& file : terraform_files(path, false)) all.insert(std::move(file));
+  if (const std::string tests = path_below(path, "tests"); is_directory_path(tests)) {
+    for (std::string& file : terraform_files(tests, false))
+      if (!tfpp::detail::FileName(file).is_configuration()) all.insert(std::move(file));
+  }
+  ComparedSide out{
+      std::move(loaded).partial(), {}, true, !all.empty(), has_native_file, path, std::move(needed),
+      std::move(comments)};
+  // The headers are compared separately, so that the order of the files does not matter.
+  out.configuration.erase_comments();
+  for (const std::string& file : all) {
+    const std::string relative = file.substr(path_below(path, "").size());
+    const tfpp::detail::FileName name(relative);
+    if (name.is_configuration() && read.contains(file)) continue;
+    if (tfpp::detail::system::type_of(file) == tfpp::detail::system::FileType::other)
+      throw CommandError("cannot read " + file + ": it is not a regular file");
+    const bool is_automatic = read.contains(file) || !(tfpp::detail::holds_values(name.kind) ||
+                                                       name.kind == tfpp::FileKind::mock);
+    out.separate[tfpp::detail::joined({name.stem, name.suffixes->native})].push_back(
+        {relative, file, is_automatic});
+  }
+  return out;
+}
+
+}  // namespace tfpp_command
