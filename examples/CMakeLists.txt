@@ -35,9 +35,15 @@ tfpp_generate(infra SCHEMA typed/aws.json VERSION "~> 6.0")
 tfpp_add_example(aws_web_stack schemas SOURCE typed/aws_web_stack.cpp)
 target_link_libraries(aws_web_stack PRIVATE infra tfpp::compiled)
 if(TARGET tfpp_functions)
-  tfpp_add_example(emitter apply SOURCE emitter/emitter.cpp
-    ARGUMENTS ${CMAKE_CURRENT_SOURCE_DIR}/emitter/teams.yaml)
-  target_link_libraries(emitter PRIVATE tfpp::compiled_library tfpp::functions)
+  tfpp_add_example(emitter apply SOURCE emitter/emitter.cpp)
+  target_link_libraries(emitter PRIVATE tfpp::compiled tfpp::functions)
+  add_executable(emitter_test emitter/emitter.test.cpp)
+  target_compile_definitions(emitter_test PRIVATE BOOST_TEST_DYN_LINK)
+  target_link_libraries(emitter_test
+    PRIVATE tfpp::compiled tfpp::functions tfpp_developer_warnings Boost::unit_test_framework)
+  add_test(NAME examples/emitter/tests COMMAND emitter_test WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/emitter)
+  add_test(NAME examples/emitter/guide COMMAND ${PROJECT_SOURCE_DIR}/tests/docs/from_settings.test.py
+    $<TARGET_FILE:emitter>)
 endif()
 tfpp_add_example(tour schemas ARGUMENTS ${CMAKE_CURRENT_SOURCE_DIR}/typed/aws.json)
 target_link_libraries(tour PRIVATE tfpp::compiled_library)

@@ -8,7 +8,7 @@
 #
 #     golden        the output equals examples/expected/NAME, byte for byte
 #     validate      `terraform validate` succeeds without warnings
-#     apply         validate and apply succeed, and the outputs equal examples/expected/NAME.outputs
+#     apply         validate and apply succeed, and the outputs of the last root equal examples/expected/NAME.outputs
 #     test          validate and `terraform test` succeed
 #     schemas       validate succeeds in each root with stub providers that replay $TFPP_REAL_SCHEMAS
 #
@@ -30,7 +30,13 @@ shift
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 mkdir "$work/out"
-(cd "$work/out" && "$program" . "$@")
+# An example that has settings reads them from the current directory, and chooses `out` itself.
+if [[ -d $here/$name/settings ]]; then
+  cp -r "$here/$name/settings" "$work"
+  (cd "$work" && "$program")
+else
+  (cd "$work/out" && "$program" . "$@")
+fi
 
 # expect FOUND EXPECTED: compares $work/FOUND with examples/expected/EXPECTED.
 expect() {
@@ -93,6 +99,7 @@ for root in "${roots[@]}"; do validate "$(dirname "$root")"; done
 case $mode in
   test) "${terraform[@]}" test -no-color ;;
   apply)
+    cd "$(dirname "${roots[-1]}")"
     "${terraform[@]}" apply -no-color -input=false -auto-approve >"$work/log" || {
       cat "$work/log"
       exit 1

@@ -6,4 +6,5 @@
 #include <tfpp/impl/files/load/load.ipp>
 #include <tfpp/impl/files/load/loaded_value.ipp>
 #include <tfpp/impl/files/load/open_data.ipp>
+#include <tfpp/impl/files/load/setting_place.ipp>
 #include <tfpp/impl/files/load/verify.ipp>

@@ -80,6 +80,9 @@ struct Diagnostic {
   /// The name that this is about, such as that of a missing variable. Only some rules set it.
   /// Unlike the wording, it is stable across releases, because files of known findings store it.
   std::string subject{};
+  /// The lines of the settings that the block was built from, the latest layer first; see
+  /// `build_from`. The column is 0.
+  std::vector<SourceRange> built_from{};
 
   /// Returns whether this reports a violation of any of the given rules.
   ///
@@ -97,8 +100,8 @@ struct Diagnostic {
   ///            |                   ^^
   ///       count is negative; it must be 0 or more.
   ///
-  /// If `built_at` is set, it is printed last, or as the main location if the text has no file
-  /// name. The snippet then has no line number, because its line is in no file.
+  /// It starts with the place to edit: `built_from`, or else `built_at`, or else `range`. The
+  /// others come last. The snippet of a text without a file name has no line number.
   ///
   /// In the snippet, tabs become two spaces, control characters and invalid UTF-8 become
   /// U+FFFD, and long lines are trimmed around the range. Only the range's first line is
@@ -178,11 +181,12 @@ class Diagnostics {
   /// Sorts stably by file and position. O(n log n).
   void sort();
 
-  /// Returns the concatenated `text()` of all diagnostics, with the notes last. Linear.
+  /// Returns the `text()` of the diagnostics, with the notes last. Those that have the same message
+  /// and C++ line are printed once, with their number and a few places. O(n log n).
   [[nodiscard]] std::string text() const;
 
-  /// Returns the diagnostics in format 1.0 of `terraform validate -json`. Diagnostics have two
-  /// additional properties: `rule` and, if known, `built_at`. Notes, if there are any, are in an
+  /// Returns the diagnostics in format 1.0 of `terraform validate -json`. Diagnostics have the
+  /// additional properties `rule` and, if known, `built_at` and `built_from`. Any notes are in an
   /// additional array `notes`. Linear.
   ///
   ///     Diagnostics().json()   // {"format_version": "1.0", "valid": true, "error_count": 0, ...}

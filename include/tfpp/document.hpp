@@ -150,7 +150,8 @@ class Document : public detail::Printable, private detail::Watched {
   /// @throws Error for any value that `Literal` rejects.
   Document& comment_value(const LiteralView& value) & TFPP_LIFETIMEBOUND;
 
-  /// Adds a comment that stands alone after the blocks so far. JSON has it at the top of the file.
+  /// Adds a comment that stands alone after the blocks so far. JSON has a comment between two
+  /// blocks in the `"//"` of the second.
   ///
   ///     doc.add(network).comment_here("--- Servers ---").add(web);
   ///
@@ -161,9 +162,9 @@ class Document : public detail::Printable, private detail::Watched {
   [[nodiscard]] FileKind kind() const noexcept { return kind_; }
 
   /// Returns the number of top-level blocks.
-  [[nodiscard]] std::size_t size() const noexcept { return checked().tree_.entries().size(); }
+  [[nodiscard]] std::size_t size() const { return checked().tree_.entries().size(); }
   /// Returns true if there are no top-level blocks. The document may still have comments.
-  [[nodiscard]] bool empty() const noexcept { return size() == 0; }
+  [[nodiscard]] bool empty() const { return size() == 0; }
 
   /// Writes the document to a file and returns whether the file changed. Requires <tfpp/save.hpp>,
   /// which has the details.

@@ -180,6 +180,7 @@
 #include <tfpp/impl/files/load/load_directory.ipp>
 #include <tfpp/impl/files/load/loaded_value.ipp>
 #include <tfpp/impl/files/load/open_data.ipp>
+#include <tfpp/impl/files/load/setting_place.ipp>
 #include <tfpp/impl/files/load/verify.ipp>
 #include <tfpp/impl/files/places/built_lines.ipp>
 #include <tfpp/impl/files/places/document_places.ipp>

@@ -78,9 +78,9 @@ void emit_value(ValueSink& sink, const E& value) {
 /// @param value the value to convert to a `T`
 /// @throws Error with the path of the member, such as `services[1].port`, if a value is missing or
 ///   has the wrong type.
-template <class T>
+template <std::same_as<ValueReader> Reader, class T>
 requires(detail::needs_struct_reader<T>()) T
-    read_value(const ValueReader& value, std::type_identity<T> /*type*/) {
+    read_value(const Reader& value, std::type_identity<T> /*type*/) {
   detail::StructReader reader(detail::place_of(value));
   return detail::read_as<T>(reader, value);
 }

@@ -9,6 +9,7 @@
 #include <tfpp/edit.hpp>
 #include <tfpp/json.hpp>
 #include <tfpp/rewrite.hpp>
+#include <tfpp/structs.hpp>
 #include <tfpp/testing.hpp>
 #include <tfpp/write_hcl.hpp>
 
@@ -76,12 +77,16 @@ std::string with_repeated_keys(const std::string& json, const PlainItem& module)
   return out == boost::json::serialize(tree) ? json : out;
 }
 
-/// Returns the six forms, two with repeated keys, and four of the HCL that is written with schemas.
+/// Returns the seven forms, two with repeated keys, and four of the HCL that is written with
+/// schemas.
 std::vector<Form> forms_of(const PlainItem& module) {
   const Schemas* const schemas = &sample_schemas();
   const Document built = built_document(module);
   std::vector<Form> forms{{"built", built, false, false},
                           {"conformed", conform(built, *schemas), true, false}};
+  Document noted;
+  build_from({"entry", {{"a.yaml"}}}, [&] { noted.add(built); });
+  forms.push_back({"built from settings", noted, false, false});
   const auto add = [&](const std::string& name, const std::string& text) {
     const bool is_json = name.ends_with(".json");
     forms.push_back({name, load(text, {.name = name}).value(), false, is_json});

@@ -161,7 +161,7 @@ inline constexpr Operation table[] = {
    }},
   {"files of values", [](S& s) {
      VariableValues values = VariableValues::from(s.values);
-     values.set("added", s.value()).set_arguments(s.value());
+     values.set("added", s.value()).set_arguments(s.value()).set_in("inner.part", s.value());
      print(values.get("added"), values.values().size(), check(values),
            to_hcl(BackendConfig().set_arguments(s.values)));
    }},
@@ -273,6 +273,15 @@ inline constexpr Operation table[] = {
      if (s.one_in(3)) s.document.comment_value(s.value());
    }},
   {"add", [](S& s) { s.replace(Document().add(std::as_const(s.document), Locals().set("added", s.values))); }},
+  {"build_from", [](S& s) {
+     const std::string path = s.file("places.json");
+     s.scratch->write({{path, boost::json::serialize(to_boost_json(s.values))}});
+     const SettingPlace place = load_value(path).at(s.one_in(2) ? "a.b[0]" : s.address(), 0);
+     print(place.error("wrong"));
+     Document noted;
+     build_from(place, [&] { noted.add(std::as_const(s.document)); });
+     s.replace(noted);
+   }},
   {"a chain on a temporary document", [](S& s) {
      s.replace(Document(s.document).comment("First.").erase_comments("ab").erase(s.address()));
    }},

@@ -384,19 +384,18 @@ BOOST_AUTO_TEST_CASE(a_variable_or_a_placeholder_in_quotes_is_no_password) {
 BOOST_AUTO_TEST_CASE(a_block_that_stores_a_secret_shows_only_what_describes_it) {
   for (const char* hcl :
        {"resource a_secret a {\nname = \"plainA\"\nvalue = \"hunter\"\nkey_vault_id = "
-        "\"plainB\"\n}",
-        "resource a_secret a {\ntype = \"plainA\"\nmetadata { name = \"plainB\" }\n"
+        "a.plainB.id\n}",
+        "resource a_secret a {\nmetadata { note = \"hunter\" }\n"
         "data = { name = \"hunter\" }\ntags = { a = \"plainC\" }\n}",
         "resource a_secret_policy a {\npolicy = jsonencode({ Principal = \"plainA\" })\n"
         "secret_arn = \"plainB\"\n}",
-        "resource a_secret_iam_member a { member = \"plainA\" }",
-        "resource a_secret_role a {\npolicy_document = \"plainA\"\nmax_ttl = \"plainB\"\n}",
+        "resource a_secret_role a {\npolicy_document = \"plainA\"\ncreation_statements = "
+        "\"hunter\"\n}",
         "resource a_secret a {\nfor_each = toset([\"hunter\"])\nvalue = each.key\n}",
         "resource vault_role_secret_id a {\nrole_name = \"plainA\"\nsecret_id = \"hunter\"\n}",
         "locals { a = \"hunter\" }\nresource a_secret a { data_json = jsonencode({ a = local.a }) "
         "}"})
     expect_only_plain(hcl);
-  BOOST_TEST(has(reports_on("resource a_secret a { recovery_window_in_days = 7 }"), "days: 7"));
 }
 
 BOOST_AUTO_TEST_CASE(a_kubernetes_secret_in_a_local_value_is_hidden) {
@@ -412,9 +411,9 @@ BOOST_AUTO_TEST_CASE(a_kubernetes_secret_in_a_local_value_is_hidden) {
 
 BOOST_AUTO_TEST_CASE(a_comment_is_shown_unless_it_may_hold_a_secret) {
   for (const char* hcl :
-       {"# lint:plainA\nresource t a {\npassword = var.p\n# plainB\nsize = 1\n}",
-        "resource t a {\npassword = var.p\n# size = \"plainA\"\nsize = 1\n}",
-        "locals {\ndb_password = \"x\" # hunter\n# plainA\nsize = 1\n}",
+       {"# lint:plainA\nresource t a {\nuser = var.p\n# plainB\nsize = 1\n}",
+        "resource t a {\npassword = var.p\n# size = \"hunter\"\nsize = 1\n}",
+        "locals {\ndb_password = \"x\" # hunter\nsize = 1\n}",
         "# hunter\nresource t a { password = \"x\" }\n# plainA\nresource t b {}",
         "resource t a { password = \"Zq7kwHx3\" }\n# hunter is Zq7kwHx3\nresource t b {}",
         "resource t a {\npassword = var.p # was \"hunter\"\n}",

@@ -598,7 +598,7 @@ BOOST_AUTO_TEST_CASE(no_function_or_operator_quotes_a_secret) {
   }
   const Value secret = Object{{"(%hunter", Object{{"1hunter", List{}}, {"hunter", "hunter"}}}};
   const Plan plan = plan_offline(doc, {.variables = {{"pw", secret}}});
-  BOOST_TEST(tfpp_command_test::count_of(plan.diagnostics.text(), "(sensitive value)") > 15U);
+  BOOST_TEST(tfpp_command_test::count_of(plan.diagnostics.json(), "(sensitive value)") > 15U);
   for (const Diagnostic& one : plan.diagnostics) BOOST_TEST(!has(one.text(), mark), one.text());
 }
 

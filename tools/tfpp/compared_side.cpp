@@ -6,6 +6,8 @@
 #include <tfpp/edit.hpp>
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/base/text/lines.hpp>
+#include <tfpp/impl/document/model/headings.hpp>
+#include <tfpp/impl/meaning/edit/document_editor.hpp>
 #include <tfpp/load_directory.hpp>
 
 #include <cstddef>
@@ -28,7 +30,37 @@ std::vector<std::string> comments_outside_blocks(const tfpp::Document& file) {
   return comments;
 }
 
+void add_headings(const tfpp::Document& file,
+                  std::map<std::string, std::vector<std::string>>& headings) {
+  using tfpp::detail::Headings;
+  const Headings all(file);
+  for (const Headings::Comment& comment : all.comments()) {
+    if (comment.block == tfpp::detail::BlockTree::none) continue;
+    headings[describe_block(tfpp::detail::block_of(file, comment.block))].emplace_back(
+        comment.text.text());
+  }
+}
+
 }  // namespace
+
+void move_headings_into_blocks(ComparedSide& side) {
+  using tfpp::detail::DocumentEditor;
+  DocumentEditor(side.configuration)
+      .rebuild([&](tfpp::detail::BlockRef block, std::uint32_t /*entry*/, tfpp::detail::Tape& out) {
+        const auto found = side.headings.extract(describe_block(block));
+        if (!found) return DocumentEditor::Fate::kept;
+        tfpp::detail::TapeBuilder builder(out);
+        const std::size_t at = builder.open_like(block);
+        for (const std::string& heading : found.mapped()) {
+          builder.comment(heading);
+          for (const std::string_view line : tfpp::detail::text::lines_of(heading))
+            side.file_comments.extract(std::string(tfpp::detail::text::without_newline(line)));
+        }
+        out.append(block.items());
+        builder.close_block(at);
+        return DocumentEditor::Fate::rewritten;
+      });
+}
 
 bool is_native_file(const tfpp::Document& file) {
   return tfpp::detail::DocumentAccess::source(file).syntax == tfpp::Syntax::native;
@@ -48,10 +80,12 @@ ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>&
   std::set<std::string> read;
   bool has_native_file = false;
   std::multimap<std::string, std::string> comments;
+  std::map<std::string, std::vector<std::string>> headings;
   for (const tfpp::LoadedFile& file : loaded.files()) {
     read.insert(file.path);
     if (file.document.kind() != tfpp::FileKind::configuration) continue;
     has_native_file = has_native_file || is_native_file(file.document);
+    add_headings(file.document, headings);
     for (const std::string& comment : comments_outside_blocks(file.document))
       for (const std::string_view line : tfpp::detail::text::lines_of(comment))
         comments.emplace(tfpp::detail::text::without_newline(line), file.path);
@@ -62,9 +96,15 @@ ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>&
     for (std::string& file : terraform_files(tests, false))
       if (!tfpp::detail::FileName(file).is_configuration()) all.insert(std::move(file));
   }
-  ComparedSide out{
-      std::move(loaded).partial(), {}, true, !all.empty(), has_native_file, path, std::move(needed),
-      std::move(comments)};
+  ComparedSide out{std::move(loaded).partial(),
+                   {},
+                   true,
+                   !all.empty(),
+                   has_native_file,
+                   path,
+                   std::move(needed),
+                   std::move(comments),
+                   std::move(headings)};
   // The headers are compared separately, so that the order of the files does not matter.
   out.configuration.erase_comments();
   for (const std::string& file : all) {

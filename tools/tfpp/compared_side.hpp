@@ -36,6 +36,8 @@ struct ComparedSide {
   std::vector<NeededPath> needed{};
   /// The comments outside blocks, with their files. The merged configuration has none of them.
   std::multimap<std::string, std::string> file_comments{};
+  /// Those of them that are headings, by the block that follows them.
+  std::map<std::string, std::vector<std::string>> headings{};
 };
 
 /// Reads a file or a directory.
@@ -44,6 +46,9 @@ struct ComparedSide {
 [[nodiscard]] ComparedSide side_at(const std::string& path,
                                    const std::optional<tfpp::Target>& target,
                                    const tfpp::Schemas* schemas, ErrorText errors);
+
+/// Moves the headings of a directory into their blocks, where its conversion to JSON has them.
+void move_headings_into_blocks(ComparedSide& side);
 
 /// Returns whether a file was loaded from native syntax.
 [[nodiscard]] bool is_native_file(const tfpp::Document& file);

@@ -250,6 +250,8 @@ class TreeComparison {
       options_.secrets.add_module_of(tfpp::detail::filesystem_path(options_.path));
       options_.declared_secrets.add_module_of(tfpp::detail::filesystem_path(options_.path));
     }
+    if (before.is_native != after.is_native)
+      move_headings_into_blocks(before.is_native ? before : after);
     add_configuration(changes_between(before.configuration, after.configuration, options_), name);
     add_separate_files(report_, before, after, name, options_);
     if (options_.comments && !options_.only_addresses && before.is_native && after.is_native)

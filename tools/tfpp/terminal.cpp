@@ -9,6 +9,7 @@
 #include <tfpp/impl/language/diagnostic/printed_text.hpp>
 #include <tfpp/impl/language/diagnostic/remedies.hpp>
 
+#include <algorithm>
 #include <filesystem>
 #include <iostream>
 #include <new>
@@ -32,24 +33,29 @@ constexpr std::string_view cyan = "\033[36m";
 constexpr std::string_view bold = "\033[1m";
 constexpr std::string_view plain = "\033[0m";
 
-/// Returns the diagnostic's text with the first line and the carets highlighted.
-std::string colored(const tfpp::Diagnostic& diagnostic) {
-  std::string_view color = diagnostic.severity == tfpp::Severity::error ? red : yellow;
-  if (diagnostic.severity == tfpp::Severity::note) color = cyan;
-  const std::string word = std::string(tfpp::detail::word_of(diagnostic.severity)) + ": ";
-  const std::string text = diagnostic.text();
+/// Returns the first line of a diagnostic, with its severity highlighted.
+std::string colored_headline(std::string_view line) {
+  constexpr std::pair<std::string_view, std::string_view> severities[] = {
+      {"error: ", red}, {"warning: ", yellow}, {"note: ", cyan}};
+  const auto& [word, color] = *std::ranges::min_element(
+      severities, {}, [&](const auto& severity) { return line.find(severity.first); });
+  const std::size_t at = line.find(word);
+  if (at == std::string_view::npos) return std::string(line);
+  return tfpp::detail::joined(
+      {bold, line.substr(0, at), color, word, plain, bold, line.substr(at + word.size()), plain});
+}
+
+/// Returns the text of diagnostics with their first lines and their carets highlighted.
+std::string colored(std::string_view text) {
   std::string out;
   for (const std::string_view whole : lines_of(text)) {
     const std::string_view line = without_newline(whole);
-    const std::size_t at = line.find(word);
     const std::size_t bar = line.find("| ");
-    const bool is_caret_line =
-        bar != std::string::npos && line.find_first_not_of(" ^", bar + 1) == std::string::npos;
-    if (out.empty() && at != std::string::npos) {
-      ((out += bold).append(line, 0, at) += color) += word;
-      ((out += plain) += bold).append(line, at + word.size()) += plain;
-    } else if (is_caret_line) {
-      (out.append(line, 0, bar + 1) += color).append(line, bar + 1) += plain;
+    if (!line.starts_with(' ')) {
+      out += colored_headline(line);
+    } else if (bar != std::string::npos &&
+               line.find_first_not_of(" ^", bar + 1) == std::string::npos) {
+      (out.append(line, 0, bar + 1) += bold).append(line, bar + 1) += plain;
     } else {
       out += line;
     }
@@ -99,11 +105,8 @@ bool supports_color(const std::ostream& stream) {
 }
 
 void print(std::ostream& out, const tfpp::Diagnostics& diagnostics) {
-  if (!supports_color(out)) {
-    out << diagnostics.text();
-    return;
-  }
-  for (const tfpp::Diagnostic& diagnostic : diagnostics.with_notes()) out << colored(diagnostic);
+  const std::string text = diagnostics.text();
+  out << (supports_color(out) ? colored(text) : text);
 }
 
 void print_changes(std::ostream& out, std::string_view text) {

@@ -16,7 +16,7 @@ sed -n '/^## With real providers/,/^## Next/{s/ --provider .*//;s/^    //p}' "$r
 bash -e commands 2>&1 | tee log
 shown=$(cat ./*.hcl)
 [[ $(<log) == *"$shown"* ]] || { echo 'docs/first-project.md shows another configuration'; exit 1; }
-grep -A5 'error: .*undeclared-local' log | grep 'configuration.cpp:[0-9]*: built here'
+grep 'configuration.cpp:[0-9]*: error: .*undeclared-local' log
 grep -q 'Did you mean "prefix"?' log
 grep -A5 'configuration.cpp:[0-9]*: error: .*reference-in-text' log | grep tmpl
 [[ $(grep -c '^100% tests passed' log) == 2 ]] || { echo 'the guide does not end with passing tests'; exit 1; }

@@ -55,7 +55,7 @@ BOOST_AUTO_TEST_CASE(reports_terraform_diagnostics, *needs_terraform()) {
     BOOST_TEST(!outcome);
     BOOST_TEST(!outcome.skipped());
     BOOST_TEST(outcome.message().find("output.o, value") != std::string::npos, outcome);
-    BOOST_TEST(outcome.message().find("built here") != std::string::npos, outcome);
+    BOOST_TEST(outcome.message().find("predicates.test.cpp:") != std::string::npos, outcome);
   }
 }
 

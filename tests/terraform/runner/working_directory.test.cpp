@@ -126,7 +126,7 @@ BOOST_AUTO_TEST_CASE(diagnostics_name_the_block_the_path_and_the_cpp_line, *need
   BOOST_TEST_REQUIRE(input.built_at.has_value());
   BOOST_TEST(input.built_at->file == __FILE__);
   BOOST_TEST(input.built_at->start.line == made + 1);
-  BOOST_TEST(input.text().find("built here") != std::string::npos);
+  BOOST_TEST(input.text().starts_with(__FILE__));
 
   const Diagnostic condition = with_path("lifecycle.precondition[0].condition");
   BOOST_TEST(condition.address == "terraform_data.web");

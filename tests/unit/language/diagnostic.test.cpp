@@ -71,8 +71,8 @@ BOOST_AUTO_TEST_CASE(numbers_only_a_line_that_is_in_a_file) {
   Diagnostic one = about("abc", 1, 3);
   one.built_at = SourceRange{"main.cpp", {0, 7, 0}, {0, 7, 0}};
   BOOST_TEST(one.text() ==
-             "main.tf.json:12:2: error: Wrong\n    12 | abc\n       |  ^^\n"
-             "  main.cpp:7: built here\n");
+             "main.cpp:7: error: Wrong\n    12 | abc\n       |  ^^\n"
+             "  main.tf.json:12:2: written here\n");
   one.range.file.clear();
   BOOST_TEST(one.text() == "main.cpp:7: error: Wrong\n    | abc\n    |  ^^\n");
 }
@@ -190,7 +190,7 @@ BOOST_AUTO_TEST_CASE(prints_to_streams) {
   list.add(full());
   std::ostringstream out;
   out << list[0] << list;
-  BOOST_TEST(list.text() == full().text() + full().text());
+  BOOST_TEST(list.text().starts_with(full().text() + "  and 1 more: main.tf.json:12:16"));
   BOOST_TEST(out.str() == full().text() + list.text());
   static_assert(takes_diagnostics<std::ostringstream>);
   static_assert(!takes_diagnostics<int>);

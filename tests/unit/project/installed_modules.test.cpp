@@ -63,7 +63,7 @@ BOOST_FIXTURE_TEST_CASE(a_project_is_checked_like_its_loaded_roots, Installed) {
   BOOST_TEST(checks_clean(calling(net()), options));
   BOOST_TEST(checks_clean(calling(net()).laid_over(path)));
   const Diagnostics found = check(calling(net("nmae")), options);
-  BOOST_TEST(says(found.text(), {"dev/main.tf.json", "eu/prod/main.tf.json", "mean \"name\"?"}));
+  BOOST_TEST(says(found.text(), {"mean \"name\"?", "dev/main.tf.json", "eu/prod/main.tf.json"}));
 }
 
 BOOST_FIXTURE_TEST_CASE(a_plan_has_the_objects_and_files_of_installed_modules, Installed) {

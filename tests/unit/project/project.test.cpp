@@ -196,8 +196,8 @@ BOOST_AUTO_TEST_CASE(check_names_the_file_and_the_line_of_each_mistake) {
   app.add(Output("o").value(app.read(base).attr("vpc")), app.call("m", module));
   const Diagnostics found = check(Project().add(module, base, app));
   BOOST_TEST(found.size() == 2U, found);
-  BOOST_TEST(says(found.text(), {"modules/m/main.tf.json", tfpp_test::line_of(wrong)}));
-  BOOST_TEST(says(found.text(), {"app/main.tf.json", "vpc"}));
+  BOOST_TEST(says(found.text(), {tfpp_test::line_of(wrong), "modules/m/main.tf.json"}));
+  BOOST_TEST(says(found.text(), {"vpc", "app/main.tf.json"}));
 }
 
 BOOST_AUTO_TEST_CASE(recorded_moves_form_a_chain_until_they_expire) {

@@ -5,10 +5,12 @@
 #include <tfpp/document.hpp>
 #include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/included.hpp>
+#include <tfpp/impl/base/memo.hpp>
 #include <tfpp/save.hpp>
 
 #include <cstddef>
 #include <initializer_list>
+#include <string_view>
 #include <type_traits>
 #include <utility>
 #include <vector>
@@ -28,6 +30,27 @@ namespace detail {
 /// Reads a `T` from a `DataFile`. Defined by structs.hpp.
 template <class T>
 struct DataTarget;
+
+/// A key or an index in the arguments of `LoadedValue::at`.
+struct SettingStep {
+  template <class T>
+  explicit SettingStep(const T& step) {
+    if constexpr (std::is_integral_v<T>) {
+      index = static_cast<std::size_t>(step);
+      is_index = true;
+    } else {
+      key = step;
+    }
+  }
+
+  std::string_view key{};
+  std::size_t index = 0;
+  bool is_index = false;
+};
+
+/// Finds the places of `LoadedValue::at`. Defined by open_data.hpp.
+template <class... Steps>
+struct SettingSearch;
 
 /// Returns the text that a document was loaded from. Throws `Error` if it could not be read.
 const Source& loaded_source(const Document& document, const Diagnostics& diagnostics);
@@ -54,11 +77,24 @@ class LoadedValue {
   ///
   ///     load_value("teams.json").as<std::vector<Team>>()
   ///
-  /// @throws Error with a line for each of up to 100 problems, such as
+  /// @throws Error with a line for each of up to 100 different problems, such as
   ///   `teams.json:12: teams[1].port: expected a number, but found a string`.
   template <class T, detail::Included = detail::StructsHeader>
   [[nodiscard]] T as(const StructOptions& options = {}) const {
     return detail::read_data_as<T>(layers_.data(), layers_.size(), options);
+  }
+
+  /// Returns the `SettingPlace` of an entry: its files and lines. Each of the `steps` is a key, an
+  /// index, or a path such as `teams[1].port`. For an entry that no file has, such as a member with
+  /// a default, the lines are those of the nearest entry around it. It needs `tfpp/structs.hpp`.
+  /// The first call takes linear time, and later ones logarithmic time.
+  ///
+  ///     files.at("services", name, "port").lines[0].start.line
+  ///
+  /// @throws Error if the syntax of a file is invalid.
+  template <detail::Included = detail::StructsHeader, class... Steps>
+  [[nodiscard]] auto at(const Steps&... steps) const {
+    return detail::SettingSearch<Steps...>::find(layers_, places_, {detail::SettingStep(steps)...});
   }
 
  private:
@@ -67,6 +103,7 @@ class LoadedValue {
   LoadedValue(const PathText* first, const PathText* end);
 
   std::vector<detail::Source> layers_;
+  detail::Memo places_{};
 };
 
 /// Reads the settings file at `path`, in UTF-8 or UTF-16. Its name selects the format: native
@@ -80,7 +117,6 @@ class LoadedValue {
 
 /// Reads the settings files at `paths` like `load_value`, each in its own format, and merges them
 /// in that order. Objects merge at any depth. Any other value, null too, replaces the earlier one.
-/// If a key of YAML with nothing after it erases an object, `as` prints a warning to `stderr`.
 ///
 ///     const auto settings = load_layers({"base.yaml", "prod.yaml"}).as<Settings>();
 ///

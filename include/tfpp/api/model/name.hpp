@@ -19,6 +19,9 @@ namespace detail {
 // Deliberately not constexpr: calling it at compile time puts its name in the compiler error.
 void this_name_is_not_an_identifier();
 
+// Clang prints this name in its error about `up ? "max" : "min"`.
+struct to_choose_at_run_time_pass_a_string_view;
+
 }  // namespace detail
 
 /// A parameter type for the name of an argument or nested block.
@@ -30,7 +33,7 @@ void this_name_is_not_an_identifier();
 /// converts to `std::string_view` is validated when it is used.
 class Name {
  public:
-  template <std::size_t N>
+  template <std::size_t N, class = detail::to_choose_at_run_time_pass_a_string_view>
   consteval Name(const char (&literal)[N])  // NOLINT(google-explicit-constructor)
       : Name(detail::literal_name(literal)) {
     if (!key_.is_identifier()) detail::this_name_is_not_an_identifier();

@@ -110,6 +110,13 @@ class ProjectFolder : public FolderEdits<Derived> {
     return self();
   }
 
+  /// Adds a comment at the top of `main.tf.json`, as in `root.comment("Generated.")`.
+  Derived& comment(std::string_view text) & TFPP_LIFETIMEBOUND {
+    builder_.check_changeable();
+    document().comment(text);
+    return self();
+  }
+
   /// Returns a document of the folder, and creates it if necessary. The name selects its kind and
   /// its syntax. The reference is valid as long as this object.
   ///
@@ -182,6 +189,10 @@ class ProjectFolder : public FolderEdits<Derived> {
     { return static_cast<Derived&&>(this->add(static_cast<Blocks&&>(blocks)...)); }
   TFPP_USAGE("expected add(blocks...), on an object that is not const")
   Derived& add(...) const TFPP_REFUSED;
+  TFPP_BY_VALUE Derived comment(std::string_view text) &&
+    { return static_cast<Derived&&>(this->comment(text)); }
+  TFPP_USAGE("expected comment(string_view text), on an object that is not const")
+  Derived& comment(...) const TFPP_REFUSED;
   TFPP_BY_VALUE Derived file(std::string_view name, const Document& document) &&
     { return static_cast<Derived&&>(this->file(name, document)); }
   template <detail::MarkableAs<Document> Given>

@@ -138,6 +138,7 @@ class BuiltLint {
     if (comments_.is_silenced(block_, rule.id)) return;
     Diagnostic diagnostic = built_warning({rule, joined(detail)}, file_, line_around(block_, node));
     diagnostic.address = BlockView(block_).address();
+    diagnostic.built_from = settings_of(block_);
     diagnostic.path = path;
     diagnostic.subject = subject;
     found_.add(std::move(diagnostic));

@@ -31,6 +31,7 @@ inline Diagnostics mistakes_in(const std::vector<ModuleFile>& files) {
                                      file->name, line_around(mistake.block, mistake.node));
     error.severity = Severity::error;
     error.address = BlockView(mistake.block).address();
+    error.built_from = settings_of(mistake.block);
     walk_block(mistake.block, [&](const ValuePosition& at) {
       if (node_of(at.value) == mistake.node) error.path = at.path;
     });

@@ -131,7 +131,9 @@ class DocumentCheck {
               joined({diagnostic.detail.empty() ? "" : " ",
                       "The line number refers to the rendered text, not to the template."});
       } else if (is_own && !diagnostic.address.empty()) {
-        diagnostic.built_at = range_of_line(document_.find(diagnostic.address).where());
+        const BlockView block = document_.find(diagnostic.address);
+        diagnostic.built_at = range_of_line(block.where());
+        diagnostic.built_from = settings_of(node_of(block));
       }
       out.add(std::move(diagnostic));
     }

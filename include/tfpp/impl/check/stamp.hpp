@@ -4,6 +4,7 @@
 #include <tfpp/document.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/memo.hpp>
+#include <tfpp/impl/base/memo_mutex.hpp>
 
 #include <cstddef>
 #include <memory>
@@ -49,12 +50,6 @@ class Stamp {
   std::string text_{};
   bool is_final_ = true;
 };
-
-/// Several threads may test one subject.
-TFPP_VISIBLE inline std::mutex& memo_mutex() {
-  static std::mutex mutex;
-  return mutex;
-}
 
 /// Returns the `T` in `memo` if it was made for `stamp`. Otherwise makes it from `arguments`.
 template <class T, class... Arguments>

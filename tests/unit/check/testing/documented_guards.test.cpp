@@ -91,6 +91,7 @@ BOOST_AUTO_TEST_CASE(each_documented_guard_rejects_what_it_forbids) {
     data "aws_iam_policy_document" "admin" {
       statement { actions = ["s3:*"] }
     }
+    resource "terraform_data" "web" { input = { image = "shop/web:latest", replicas = 1 } }
     output "api_key" { value = "k" })",
                           {.name = "main.tf"});
   const Plan plan = plan_offline(*doc);
@@ -117,6 +118,8 @@ BOOST_AUTO_TEST_CASE(each_documented_guard_rejects_what_it_forbids) {
 #define TFPP_REJECTS(...) rejects(__VA_ARGS__, #__VA_ARGS__)
   TFPP_REJECTS(none(doc, resources("aws_internet_gateway")));
   TFPP_REJECTS(none(doc, resources(), with("acl", "public")));
+  TFPP_REJECTS(none(doc, resources(), with("input.image", substring(":latest"))));
+  TFPP_REJECTS(all(doc, resources("terraform_data.web"), with("input.replicas", at_least(2))));
   TFPP_REJECTS(all(doc, resources("aws_*"), with("tags.network", "lab")));
   TFPP_REJECTS(all(plan, planned_outputs("*_key"), with("sensitive", true)));
   TFPP_REJECTS(none(plan, creates("aws_iam_policy"), with("policy", too_wide)));

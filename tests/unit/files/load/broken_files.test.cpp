@@ -58,7 +58,7 @@ BOOST_AUTO_TEST_CASE(value_returns_the_document_or_throws_the_diagnostics) {
   BOOST_TEST(&loaded.value() == &*loaded);
   BOOST_TEST(load(to_json(sound())).value().size() == 1U);
   BOOST_TEST(rejects([] { return load(R"({"output": {"a": {}, "b": {}}})").value(); },
-                     {"Missing required argument", "\n", "Missing required argument"}));
+                     {"Missing required argument", "output.a", "output.b"}));
   BOOST_TEST(rejects([] { return load_file("missing.tf").value(); }, {"missing.tf"}));
 }
 

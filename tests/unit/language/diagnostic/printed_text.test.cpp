@@ -48,7 +48,7 @@ BOOST_AUTO_TEST_CASE(every_part_of_a_diagnostic_is_escaped) {
   \u003a:\u001b
   \xff
   \u003a:\u001b\n\xff:1:1: ::\u001b\n\xff
-  \u003a:\u001b\n\xff:1:1: built here
+  \u003a:\u001b\n\xff: written here
 )");
 }
 

@@ -146,7 +146,8 @@ BOOST_AUTO_TEST_CASE(a_change_of_another_element_is_not_shared) {
     for (int i = 0; i < 10; ++i) {
       Resource one("t_job", "j" + std::to_string(i));
       if (i % 2 == 0) one.block("env", {{"name", "OTHER"}, {"value", "x"}});
-      out.add(one.block("env", {{"name", i == 9 ? "SKIP_AUTH" : "TRACING"}, {"value", value}}));
+      one.block("env", {{"name", i == 9 ? "SKIP_AUTH" : "TRACING"}, {"value", value}});
+      out.add(one.block("env", {{"name", "LAST"}, {"value", "x"}}));
     }
     return out;
   };

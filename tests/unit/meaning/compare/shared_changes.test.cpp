@@ -147,7 +147,8 @@ BOOST_AUTO_TEST_CASE(added_and_removed_blocks_are_shared_within_their_type) {
              "- z.db\n- 10 removed blocks:\n    " + ten);
   BOOST_TEST(report("", resources(10, "a = 1")) == "+ a: 1 in 10 added blocks:\n    " + ten);
   BOOST_TEST(report("", resources(10, "a = 1\nb = #"))
-                 .starts_with("+ t.r0 (also has shared arguments, see below)\n    + b: 0\n"));
+                 .starts_with("+ a: 1 in 10 added blocks:\n    " + ten +
+                              "+ t.r0 (also has shared arguments)\n    + b: 0\n"));
 }
 
 BOOST_AUTO_TEST_CASE(the_moved_blocks_of_many_renames_share_a_list) {

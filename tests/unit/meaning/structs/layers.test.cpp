@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/linked_libraries.hpp"
 #include "support/scratch_directory.hpp"
-#include "support/standard_error.hpp"
 #include "support/written.hpp"
 #include <tfpp/load.hpp>
 #include <tfpp/structs.hpp>
@@ -11,7 +10,10 @@
 #include <filesystem>
 #include <map>
 #include <optional>
+#include <stdexcept>
 #include <string>
+#include <type_traits>
+#include <utility>
 #include <vector>
 
 namespace settings_layers_tests {
@@ -42,6 +44,38 @@ T merged(const tfpp_test::Files& files) {
 constexpr const char* base = R"({"services": {
   "api": {"port": 80, "version": "2", "host": "a", "zones": [1, 2]},
   "web": {"port": 81}}})";
+
+struct Retry {
+  int count = 1;
+  int max_delay = 2;
+};
+
+struct Queue {
+  std::string name;
+  bool fifo = false;
+  int error_threshold = 0;
+  Retry retry_policy{};
+  std::map<std::string, int> sizes{};
+  static constexpr auto required_members = {"name"};
+};
+
+struct Cidr {
+  std::string address;
+  int bits = 0;
+};
+inline void emit_value(ValueSink& sink, const Cidr& cidr) {
+  sink.value(cidr.address + "/" + std::to_string(cidr.bits));
+}
+inline Cidr read_value(const ValueReader& value, std::type_identity<Cidr> /*type*/) {
+  const std::string text = value.as_string();
+  const std::size_t slash = text.find('/');
+  if (slash == std::string::npos) throw std::invalid_argument("expected a prefix length");
+  return {text.substr(0, slash), std::stoi(text.substr(slash + 1))};
+}
+
+struct Network {
+  Cidr range;
+};
 
 BOOST_AUTO_TEST_SUITE(settings_layers)
 
@@ -74,22 +108,75 @@ BOOST_AUTO_TEST_CASE(each_layer_keeps_the_rules_of_its_format,
   BOOST_TEST(settings.services.at("api").version == "1.10");
 }
 
-BOOST_AUTO_TEST_CASE(a_key_without_a_value_that_erases_an_object_gets_a_warning,
+BOOST_AUTO_TEST_CASE(a_key_without_a_value_neither_erases_nor_drops_an_object,
                      *tfpp_test::needs_linked_libraries()) {
-  using Sizes = std::map<std::string, std::optional<std::map<std::string, int>>>;
-  const auto printed = [](const char* first, const char* second) {
-    return tfpp_test::printed_by([&] {
-      BOOST_TEST(!merged<Sizes>({{"1.yaml", first}, {"2.yaml", second}}).at("db"));
-    });
+  using Jobs = std::map<std::string, std::optional<Retry>>;
+  const auto read = [](const char* first, const char* second) {
+    return merged<Jobs>({{"1.yaml", first}, {"2.yaml", second}});
   };
-  const std::string warning = printed("db: {main: 1}", "web: {}\ndb:\n  # main: 2\n");
-  BOOST_TEST(warning.starts_with("tfpp: warning: "), warning);
-  BOOST_TEST(warning.find("2.yaml:2: db: a key without a value erases") != std::string::npos);
-  BOOST_TEST(warning.find("1.yaml; delete the key") != std::string::npos);
-  BOOST_TEST(printed("db: {main: 1}", "db: null").empty());
-  BOOST_TEST(printed("db: {main: 1}", "db: ~").empty());
-  BOOST_TEST(printed("db: {}", "db:").empty());
-  BOOST_TEST(printed("web: {main: 1}", "db:").empty());
+  BOOST_TEST(
+      tfpp_test::rejects([&] { return read("db: {count: 3}", "web: {}\ndb:\n  # count: 2\n"); },
+                         {"2.yaml:2: db: the key has no value; write {}", "1.yaml, or null"}));
+  BOOST_TEST(
+      tfpp_test::rejects([&] { return read("web: {}", "db:"); }, {"2.yaml:1: db:", "{}", "null"}));
+  BOOST_TEST(tfpp_test::rejects([] { return merged<Jobs>({{"1.yaml", "db:"}}); }, {"{}", "null"}));
+  BOOST_TEST(!read("db: {count: 3}", "db: null").at("db"));
+  BOOST_TEST(!read("db: {count: 3}", "db: ~").at("db"));
+  BOOST_TEST(read("db: {count: 3}", "db: {}").at("db").value_or(Retry()).count == 3);
+}
+
+BOOST_AUTO_TEST_CASE(a_hyphen_fills_a_member_in_any_layer_but_stays_in_a_map) {
+  const auto queue = merged<Queue>(
+      {{"1.json",
+        R"({"name": "a", "error-threshold": 1, "retry_policy": {"count": 7, "max_delay": 8}, "sizes": {"a-b": 1}})"},
+       {"2.json",
+        R"({"error_threshold": 2, "retry-policy": {"max-delay": 9}, "sizes": {"a_b": 2}})"},
+       {"3.json", R"({"error-threshold": 3})"}});
+  BOOST_TEST((queue.error_threshold == 3 && queue.retry_policy.count == 7 &&
+              queue.retry_policy.max_delay == 9));
+  BOOST_TEST((queue.sizes == std::map<std::string, int>{{"a-b", 1}, {"a_b", 2}}));
+  BOOST_TEST(tfpp_test::rejects(
+      [] {
+        return merged<Retry>({{"1.json", "{\"max_delay\": 1,\n\"max-delay\": 2}"}});
+      },
+      {"1.json:2: max-delay: line 1 sets this too"}));
+}
+
+BOOST_AUTO_TEST_CASE(required_members_makes_all_others_optional) {
+  const auto queue = merged<Queue>({{"1.json", R"({"name": "a"})"}});
+  BOOST_TEST((!queue.fifo && queue.error_threshold == 0 && queue.retry_policy.count == 1));
+  BOOST_TEST(tfpp_test::rejects(
+      [] {
+        return merged<Queue>({{"1.json", "{}"}});
+      },
+      {"the required attribute \"name\" is missing"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_class_of_the_program_reads_itself_and_its_error_has_the_line) {
+  BOOST_TEST(merged<Network>({{"1.json", R"({"range": "10.0.0.0/8"})"}}).range.bits == 8);
+  BOOST_TEST(tfpp_test::rejects(
+      [] {
+        return merged<Network>({{"1.json", "{\n\"range\": \"10\"}"}});
+      },
+      {"1.json:2: range: expected a prefix length"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_list_of_pairs_keeps_the_order_of_the_layers) {
+  using Pairs = std::vector<std::pair<std::string, int>>;
+  BOOST_TEST(
+      (merged<Pairs>({{"1.json", R"({"z": 1, "a": 2})"}, {"2.json", R"({"m": 3, "z": 4})"}}) ==
+       Pairs{{"z", 4}, {"a", 2}, {"m", 3}}));
+}
+
+BOOST_AUTO_TEST_CASE(equal_problems_take_one_line_and_hide_no_other) {
+  std::string text = "[";
+  for (int i = 0; i < 300; ++i) text += "{},\n";
+  BOOST_TEST(tfpp_test::rejects(
+      [&] {
+        return merged<std::vector<Service>>({{"1.json", text + R"({"port": "x"}])"}});
+      },
+      {"1.json:1: [0]: the required", "(also on lines 2, 3, 4, 5, 6 and 294 more)\n",
+       "1.json:301: [300].port: expected a number"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_mistake_is_reported_in_its_own_layer) {

@@ -138,8 +138,8 @@ BOOST_AUTO_TEST_CASE(each_struct_gets_one_suggestion_for_its_optional_members) {
     {"name": "b", "is_public": true,
      "backup": {}}])";
   BOOST_TEST(problems<std::vector<Cluster>>(text) ==
-             missing("1: [0]", "is_public", all) + '\n' + missing("1: [0]", "zones", all) + '\n' +
-                 missing("2: [1]", "zones", all) + '\n' + missing("2: [1]", "spare", all) + '\n' +
+             missing("1: [0]", "is_public", all) + '\n' + missing("1: [0]", "zones", all) +
+                 " (also on line 2)\n" + missing("2: [1]", "spare", all) + '\n' +
                  missing("3: [1].backup", "vault", R"("vault")"));
 }
 

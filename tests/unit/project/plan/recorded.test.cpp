@@ -149,7 +149,7 @@ BOOST_AUTO_TEST_CASE(messages_hide_sensitive_values) {
       const ChangeSelector selector = is_destroyed ? destroys() : creates();
       BOOST_TEST(has(plan, selector, with("content", "hunter2")));
       BOOST_TEST(says(all(plan, selector, with("content", "other")).message(),
-                      {R"(content: expected "other", found (sensitive))"}));
+                      {R"(content: expected (sensitive), found (sensitive))"}));
       BOOST_TEST(says(has(plan, selector, with("input", 1)).message(),
                       {R"(found {"password":(sensitive),"user":"admin"})"}));
       int number = 0;

@@ -182,7 +182,8 @@ BOOST_AUTO_TEST_CASE(a_check_gives_the_lines_of_the_kept_text_and_ignores_its_sp
   save(shop());
   const Diagnostics found = check(project(shop()), {.lint = true});
   BOOST_TEST_REQUIRE(found.size() == 2U, found);
-  BOOST_TEST(says(found.text(), {"main.tf:2:2: warning: Unused", "main.tf:5:2: warning: Unused"}));
+  BOOST_TEST(
+      says(found.text(), {"Unused", "main.tf:2:2: written", "Unused", "main.tf:5:2: written"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_document_with_schemas_keeps_its_layout) {

@@ -73,7 +73,7 @@ BOOST_AUTO_TEST_CASE(a_removed_file_is_compared_if_its_mode_shows_that_it_is_not
   BOOST_TEST(found.find("local.a") != std::string::npos, found);
 }
 
-BOOST_AUTO_TEST_CASE(a_change_is_shared_across_roots_and_a_single_one_comes_first) {
+BOOST_AUTO_TEST_CASE(a_change_is_shared_across_roots_and_comes_before_an_addition) {
   const auto project = [](const std::string& size, bool has_output) {
     Project out;
     for (const std::string path : {"dev", "prod", "test"}) {
@@ -84,14 +84,15 @@ BOOST_AUTO_TEST_CASE(a_change_is_shared_across_roots_and_a_single_one_comes_firs
     }
     return out;
   };
-  BOOST_TEST(changes(project("small", false), project("large", true)) == R"(change test/main.tf.json
+  BOOST_TEST(changes(project("small", false), project("large", true)) ==
+             R"(~ input: "small" -> "large" in 12 blocks:
+    dev/main.tf.json, prod/main.tf.json, test/main.tf.json:
+        terraform_data.a, terraform_data.b, terraform_data.c, terraform_data.d
+change test/main.tf.json
   + output.o
       + value: 1
 change dev/main.tf.json (only shared changes)
 change prod/main.tf.json (only shared changes)
-~ input: "small" -> "large" in 12 blocks:
-    dev/main.tf.json, prod/main.tf.json, test/main.tf.json:
-        terraform_data.a, terraform_data.b, terraform_data.c, terraform_data.d
 )");
 }
 

@@ -165,7 +165,7 @@ BOOST_AUTO_TEST_CASE(saving_is_refused_without_showing_the_settings) {
   BOOST_TEST(rejects([&] { return project.save(out.path()); }, {"roots one", "two", "same state"}));
   BOOST_TEST(tfpp_test::files_in(out.path()).empty());
   const std::string found = check(project).text();
-  BOOST_TEST(says(found, {"two/main.tf.json", "roots one", tfpp_test::this_file()}));
+  BOOST_TEST(says(found, {tfpp_test::this_file(), "roots one", "two/main.tf.json"}));
   BOOST_TEST(found.find("hunter2") == std::string::npos);
 
   const std::string absolute = PathText(out.path() / "a/terraform.tfstate");

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -192,16 +193,32 @@ TFPP_INLINE testing::Verdict BlockSearch::undecided(std::string_view question,
 }
 
 TFPP_INLINE std::string BlockSearch::details(const std::vector<Outcome>& outcomes) const {
-  std::string out;
-  for (std::size_t i = 0; i < outcomes.size() && i < max_shown; ++i) {
-    const Candidate& candidate = *outcomes[i].candidate;
-    out.append("\n  ").append(outcomes[i].record.differs() ? candidate.located()
-                                                           : name_of(candidate));
-    if (!candidate.doubt.empty()) out.append("\n    ").append(candidate.doubt);
-    append(out, outcomes[i].record.mismatches(), "\n    ");
+  constexpr std::size_t most_listed = 3;
+  std::map<std::string, std::vector<const Outcome*>> by_reason;
+  std::vector<const decltype(by_reason)::value_type*> reasons;
+  for (const Outcome& outcome : outcomes) {
+    const std::string& doubt = outcome.candidate->doubt;
+    std::string reason = doubt.empty() ? "" : "\n    " + doubt;
+    append(reason, outcome.record.mismatches(), "\n    ");
+    const auto [entry, is_new] = by_reason.try_emplace(std::move(reason));
+    entry->second.push_back(&outcome);
+    if (is_new) reasons.push_back(&*entry);
   }
-  if (outcomes.size() > max_shown)
-    out += joined({"\n  and ", std::to_string(outcomes.size() - max_shown), " more"});
+  std::string out;
+  std::size_t left = outcomes.size();
+  for (std::size_t i = 0; i < reasons.size() && i < max_shown; ++i) {
+    const auto& [reason, alike] = *reasons[i];
+    for (std::size_t j = 0; j < alike.size() && j < most_listed; ++j) {
+      const Candidate& candidate = *alike[j]->candidate;
+      out.append("\n  ").append(alike[j]->record.differs() ? candidate.located()
+                                                           : name_of(candidate));
+    }
+    if (alike.size() > most_listed)
+      out += joined({" and ", std::to_string(alike.size() - most_listed), " more"});
+    out += reason;
+    left -= alike.size();
+  }
+  if (left != 0) out += joined({"\n  and ", std::to_string(left), " more"});
   return out;
 }
 

@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <string>
@@ -29,6 +30,8 @@ struct Mismatch {
   bool is_certain = true;
   /// Whether it is about a member of JSON text whose secrets are already hidden.
   bool is_screened = false;
+  /// What is at the path, if that is why the mismatch is not certain.
+  enum class Doubt : std::uint8_t { other, expression, computed, unset } doubt = Doubt::other;
 
   /// `tags.Name: expected "web", found "app"`
   [[nodiscard]] std::string text() const {
@@ -114,6 +117,15 @@ class MatchRecord {
   void conceal(Wording expected, const TestedValue& place) {
     if (std::ranges::all_of(mismatches_, &Mismatch::is_screened)) return;
     mismatches_ = {{path_, std::move(expected), place.wording(), differs()}};
+  }
+  /// Notes in the mismatches at `place` what is there.
+  void note_doubt(const TestedValue& place) {
+    using Doubt = Mismatch::Doubt;
+    Doubt doubt = place.form() == Found::unset ? Doubt::unset : Doubt::other;
+    if (place.form() == Found::unknown || place.is_expression())
+      doubt = place.is_in_plan() ? Doubt::computed : Doubt::expression;
+    for (Mismatch& mismatch : mismatches_)
+      if (mismatch.path == path_) mismatch.doubt = doubt;
   }
   /// Hides the strings and numbers that a test expects at a secret place, or under the name of a
   /// credential.

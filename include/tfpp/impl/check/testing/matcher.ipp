@@ -75,6 +75,7 @@ TFPP_INLINE void Matcher::match(const detail::TestedValue& place,
   }
   if (place.is_sensitive() && !own.matches()) own.conceal(description(), place);
   if (!own.matches()) own.hide_expected(place);
+  if (!own.matches()) own.note_doubt(place);
   if (own.matches()) own.note_match(place);
   record.take(std::move(own));
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/check/testing/guard_check.hpp>
 #include <tfpp/impl/check/testing/match_record.hpp>
 
@@ -61,9 +62,33 @@ class Narrowing {
     if (mismatch.found.kind == Wording::Kind::advice)
       return "it may not be selected, because where has found " +
              text::printable(mismatch.found.text);
-    return joined({"it may not be selected, because ", text::printable(mismatch.path),
-                   " is unknown, of another kind, or left to the provider; all_of(anything(), ...) "
-                   "in where selects only what is set"});
+    return joined({"it may not be selected, because ", text::printable(mismatch.path), " is ",
+                   cause_of(mismatch)});
+  }
+
+  static std::string cause_of(const Mismatch& mismatch) {
+    switch (mismatch.doubt) {
+      case Mismatch::Doubt::expression:
+        return joined({reference_in(mismatch.found.text),
+                       "; test an offline plan, in which the variables have values"});
+      case Mismatch::Doubt::computed:
+        return "unknown in this plan; select by an argument that is known";
+      case Mismatch::Doubt::unset:
+        return "left to the provider; all_of(anything(), ...) in where selects only what is set";
+      case Mismatch::Doubt::other:
+        break;
+    }
+    return "partly unknown, or of another kind than the condition expects";
+  }
+
+  /// Returns the reference in a text such as `"${var.a}"`. Any other expression may hold a secret.
+  static std::string_view reference_in(std::string_view found) {
+    constexpr std::string_view start = "\"${";
+    if (!found.starts_with(start) || !found.ends_with("}\"")) return "an expression";
+    const std::string_view inner = found.substr(start.size(), found.size() - start.size() - 2);
+    const bool is_reference = inner.find_first_of("\"\\$([{ ") == std::string_view::npos &&
+                              text::identifier_end(inner, 0) != 0;
+    return is_reference ? inner : "an expression";
   }
 
   MatchRecord compared(const Candidate& candidate, bool corrects_slips) {

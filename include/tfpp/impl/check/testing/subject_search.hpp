@@ -10,6 +10,7 @@
 #include <tfpp/impl/check/testing/module_tree.hpp>
 #include <tfpp/impl/check/testing/narrowing.hpp>
 #include <tfpp/impl/check/testing/subject_secrets.hpp>
+#include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/tape/loaded_file.hpp>
 #include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/meaning/edit/rewriter.hpp>
@@ -228,12 +229,13 @@ class SubjectSearch {
         called_.insert(child == module.called.end() ? nullptr : child->second->document);
       }
       if (check_.kind || block.row() == grammar::provider_block) found.type = block.label(0);
-      if (node_of(block).is_built()) found.origin = joined({" (", to_text(block.where()), ")"});
+      if (node_of(block).is_built())
+        found.origin = joined({" (", block_place(node_of(block)), ")"});
       // The template may have this block under another address.
       if (const char* const file =
               is_rendered(node_of(block)) ? loaded_file_of(node_of(block)) : nullptr;
           file != nullptr && *file != '\0')
-        found.origin = joined({" (", text::printable(file), ")"});
+        found.origin = joined({" (", text::printable(block_place(node_of(block))), ")"});
     }
   }
 

@@ -9,6 +9,7 @@
 #include <tfpp/impl/document/model/file_comments.hpp>
 #include <tfpp/impl/document/model/joined_requirements.hpp>
 #include <tfpp/impl/document/model/repeated_provider_meta.hpp>
+#include <tfpp/impl/document/model/settings_note.hpp>
 #include <tfpp/impl/document/tape/item_encoder.hpp>
 
 #include <cstddef>
@@ -74,6 +75,8 @@ TFPP_INLINE void Document::add_block(const detail::BodyStore& block) {
   check_changeable();
   using namespace detail;
   const grammar::BlockType& row = top_level_row(kind_, block);
+  if (settings_noter != nullptr && !is_from_settings(block.node())) [[unlikely]]
+    return add_block((*settings_noter)(block));
   if (row == grammar::terraform_block && join_requirements(block)) [[unlikely]]
     return;
   const std::size_t at = tape_.size();
@@ -195,7 +198,8 @@ TFPP_INLINE void Document::fail_collision(const detail::Collision& collision,
     detail::fail({collision.what, ", at ", here, ", cannot be combined with ",
                   collision.conflicts_with, ", at ", there, "; use only one of them"});
   }
-  detail::fail({collision.what, " is declared twice, at ", there, " and at ", here,
+  detail::fail({collision.what, " is declared twice, at ", there,
+                detail::is_from_settings(later) ? "," : "", " and at ", here,
                 "; it must be unique within ", detail::scope_of(collision, kind_),
                 there == here ? detail::repeat_advice(later) : ""});
 }

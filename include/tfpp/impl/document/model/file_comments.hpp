@@ -30,9 +30,12 @@ inline bool is_license_notice(CommentRef comment) noexcept {
 }
 
 /// Returns whether `comment` starts with a rule, as `--- Queues ---` does.
+inline bool starts_with_rule(CommentRef comment) noexcept {
+  return !is_license_notice(comment) && comment.text().size() >= 3 &&
+         comment.text().find_first_not_of("#-=*/~_") >= 3;
+}
 inline bool is_ruled(CommentRef comment) noexcept {
-  if (!is_native_text(comment) || is_license_notice(comment)) return false;
-  return comment.text().size() >= 3 && comment.text().find_first_not_of("#-=*/~_") >= 3;
+  return is_native_text(comment) && starts_with_rule(comment);
 }
 
 /// Returns whether `condition` holds for one of the comments between the blocks.

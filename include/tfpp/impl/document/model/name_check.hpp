@@ -56,6 +56,13 @@ inline void check_name_kind(grammar::NameKind kind, std::string_view name) {
   if (!is_valid_name(kind, name)) fail({invalid_name_text(kind, name)});
 }
 
+inline void check_label(grammar::NameKind kind, std::string_view label) {
+  if (is_valid_name(kind, label)) return;
+  fail({invalid_name_text(kind, label), kind == grammar::NameKind::identifier
+                                            ? "; identifier(text) makes a label of any text"
+                                            : ""});
+}
+
 /// Checks the name of an argument or nested block. `is_identifier` is true for a string literal,
 /// which the compiler has already checked.
 inline void check_name(const grammar::BlockType& row, std::string_view name, bool is_identifier) {
@@ -78,7 +85,7 @@ inline void check_labels(const grammar::BlockType& row, std::string_view type, L
   for (std::size_t i = 0; i < labels.size(); ++i) {
     const grammar::Label& label = row.labels[i];
     if (label.kind != grammar::NameKind::identifier || !text::is_ascii_identifier(labels[i]))
-      check_name_kind(label.kind, labels[i]);
+      check_label(label.kind, labels[i]);
     for (const grammar::Word& word : label.rejected) {
       if (word.text == labels[i] && word.since.terraform <= newest_common_version) {
         fail({"Terraform does not allow the ", label.name, " \"", labels[i], "\" here"});

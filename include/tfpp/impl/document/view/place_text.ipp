@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/block_origins.hpp>
+#include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/tape/loaded_file.hpp>
 #include <tfpp/impl/document/view/outline_search.hpp>
 #include <tfpp/impl/document/view/place_text.hpp>
@@ -57,7 +58,7 @@ inline std::source_location innermost_location(BlockRef block, NodeRef node) {
 TFPP_INLINE std::string place_text(const Document& document, BlockRef block, NodeRef node) {
   if (!block) return {};
   if (const std::source_location built = innermost_location(block, node); is_known(built))
-    return to_text(built);
+    return to_text(built) + from_settings(block);
   for (const BlockTree::Entry& entry : tree_of(document).entries()) {
     if (block_of(document, entry) != block) continue;
     const LoadedSpan span = LoadedSpans().find(document, entry, node);

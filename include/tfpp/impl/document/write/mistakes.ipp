@@ -182,7 +182,8 @@ TFPP_INLINE std::source_location line_around(ItemRef item, NodeRef node) noexcep
        separator = ".")
     (place += separator) += item.name();
   const std::source_location line = line_around(mistake.block, mistake.node);
-  fail({place, " (", is_known(line) ? to_text(line) : block_place(mistake.block),
+  fail({place, " (",
+        is_known(line) ? to_text(line) + from_settings(mistake.block) : block_place(mistake.block),
         "): ", mistake.detail});
 }
 

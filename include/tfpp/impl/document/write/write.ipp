@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/model/headings.hpp>
 #include <tfpp/impl/document/write/json_writer.hpp>
 #include <tfpp/impl/document/write/mistakes.hpp>
 #include <tfpp/impl/document/write/stray_marks.hpp>
@@ -36,6 +37,8 @@ TFPP_INLINE void write_json(Output& out, const Document& document, const WriteOp
     for_terraform.target = Target();
     return write_json(out, document, for_terraform);
   }
+  if (const Headings headings(document); headings.exist())
+    return write_json(out, with_headings_in_blocks(document, headings), options);
   Access::with(options.schemas, document, [&](const Document& written) {
     if (write_as_loaded(out, written, options, Syntax::json)) return;
     JsonWriter writer(out, options);

@@ -11,10 +11,12 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -23,8 +25,12 @@ namespace tfpp::detail {
 /// The text of a settings file, its value and its problems. Lines and paths are computed only for
 /// the problems that are shown.
 class DataText final : public DataFile {
+  using ProblemCause = std::tuple<std::string_view, const std::string*, std::string_view>;
+
  public:
-  static constexpr std::size_t max_problems = 100;
+  /// How many problems are recorded, and how many different ones are shown.
+  static constexpr std::size_t max_problems = 10000;
+  static constexpr std::size_t max_shown = 100;
 
   /// Converts `bytes` to UTF-8 with plain line feeds.
   DataText(std::string_view name, std::string_view bytes, DataFormat format,
@@ -44,6 +50,8 @@ class DataText final : public DataFile {
   [[nodiscard]] Tape& tape() noexcept { return tape_; }
   [[nodiscard]] bool is_yaml() const noexcept { return format_ == DataFormat::yaml; }
 
+  [[nodiscard]] bool is_table() const noexcept { return header_.has_value(); }
+
   [[nodiscard]] bool starts_like_json() const noexcept {
     const std::string_view start = trimmed(text_);
     return start.starts_with('{') || start.starts_with('[');
@@ -61,7 +69,7 @@ class DataText final : public DataFile {
 
   /// Records that the next node is a null that nobody wrote, as in `tags:`.
   void mark_next_as_blank() { blanks_.insert(tape_.size()); }
-  [[nodiscard]] bool is_blank(ValueRef node) const {
+  [[nodiscard]] bool is_blank(ValueRef node) const override {
     return blanks_.contains(tape_.offset_of(node));
   }
   /// Records the header of a table, and reports the columns that are not among `members`.
@@ -81,6 +89,12 @@ class DataText final : public DataFile {
   /// Records a problem of a row or a cell that is left out.
   void report_line(std::size_t offset, std::string_view problem) { add(offset, no_node, problem); }
   [[nodiscard]] bool ignores_unknown_keys() const noexcept { return ignores_unknown_keys_; }
+
+  /// A key may have hyphens where its member has underscores.
+  static bool names_member(std::string_view key, std::string_view member) noexcept {
+    return std::equal(key.begin(), key.end(), member.begin(), member.end(),
+                      [](char a, char b) { return a == b || (a == '-' && b == '_'); });
+  }
 
   /// Makes `maxSize`, `max-size`, `Max Size?` and `MAX_SIZE` the same.
   static std::string folded(std::string_view name) {
@@ -105,7 +119,12 @@ class DataText final : public DataFile {
   /// Records why the node that was placed last is invalid. Nothing else is reported about it.
   void reject_last(std::string_view problem) {
     add(places_.back().offset, places_.back().node, problem);
-    rejected_ = problems_.size();
+    rejected_.insert(places_.back().node);
+  }
+  /// Like `reject_last`, for any node.
+  void reject(ValueRef node, std::string_view problem) {
+    report(node, problem);
+    rejected_.insert(tape_.offset_of(node));
   }
   /// Records a problem that leaves the text without a value.
   void report_syntax(std::size_t offset, std::string_view problem) {
@@ -114,10 +133,11 @@ class DataText final : public DataFile {
   }
   [[nodiscard]] bool has_value() const noexcept { return has_value_; }
 
-  /// Takes linear time.
   [[nodiscard]] std::string line_of(std::size_t offset) const {
-    const std::string_view before = std::string_view(text_).substr(0, offset);
-    return std::to_string(std::count(before.begin(), before.end(), '\n') + 1);
+    return std::to_string(line_number(offset));
+  }
+  [[nodiscard]] std::size_t line_of_node(ValueRef node) const {
+    return line_number(text_offset_of(tape_.offset_of(node)));
   }
 
   [[nodiscard]] ValueRef root() const override { return tape_.cursor<ValueRef>(); }
@@ -125,15 +145,7 @@ class DataText final : public DataFile {
 
   void report(ValueRef node, std::string_view problem) override {
     const std::size_t at = tape_.offset_of(node);
-    for (std::size_t i = 0; i < rejected_; ++i)
-      if (problems_[i].node == at) return;
-    add(text_offset_of(at), at, problem);
-  }
-
-  /// Returns a line that says `message` about a node.
-  [[nodiscard]] std::string line_about(ValueRef node, std::string_view message) const {
-    const std::size_t at = tape_.offset_of(node);
-    return line_for({text_offset_of(at), at, std::string(message)});
+    if (!rejected_.contains(at)) add(text_offset_of(at), at, problem);
   }
 
   [[nodiscard]] std::optional<Value> reread(const ValueReader& scalar,
@@ -162,6 +174,20 @@ class DataText final : public DataFile {
     if (problems_.size() > count) problems_.back().optional = optional;
   }
 
+  [[nodiscard]] ValueRef member(ValueRef object, std::string_view name) override {
+    MemberRef found{};
+    for (const MemberRef each : object.members()) {
+      if (!names_member(each.key.text(), name)) continue;
+      if (!found.key) {
+        found = each;
+      } else {
+        reject(each.key, joined({"line ", line_of(text_offset_of(tape_.offset_of(found.key))),
+                                 " sets this too, as \"", found.key.text(), "\"; keep only one"}));
+      }
+    }
+    return found.value;
+  }
+
   void check_keys(ValueRef object, MemberNames members) override {
     if (ignores_unknown_keys_ || header_) return;
     for (const MemberRef member : object.members()) {
@@ -169,7 +195,7 @@ class DataText final : public DataFile {
       const std::string_view key = member.key.text();
       if (key == "//" || is_among(members, key)) continue;
       if (member.key.yaml_note() != YamlNote::holds_anchors || !suggestion(members, key).empty())
-        report(member.key, joined({"unknown key", advice(members, key)}));
+        report_key(member.key, joined({"unknown key", advice(members, key)}));
     }
   }
 
@@ -186,22 +212,27 @@ class DataText final : public DataFile {
     if (!problems_.empty()) throw Error(problem_lines());
   }
 
-  /// Returns a line for each problem, in the order of the text.
+  /// Returns a line for each different problem, in the order of the text.
   std::string problem_lines() {
-    const bool has_more = is_full();
-    if (has_more) problems_.pop_back();
     sort_stably(problems_.begin(), problems_.end(),
                 [](const Problem& a, const Problem& b) { return a.offset < b.offset; });
+    std::map<ProblemCause, std::vector<const Problem*>> alike;
+    for (const Problem& problem : problems_) alike[problem.cause()].push_back(&problem);
     std::string lines;
+    std::size_t count = 0;
     for (const Problem& problem : problems_) {
+      const std::vector<const Problem*>& all = alike[problem.cause()];
+      if (all.front() != &problem || ++count > max_shown) continue;
       if (!lines.empty()) lines += '\n';
       lines += line_for(problem);
       if (problem.optional != nullptr)
         lines += joined(
             {", or make it optional in the struct: static constexpr auto optional_members = {",
              *problem.optional, "};"});
+      lines += other_lines(all);
     }
-    if (has_more) lines += joined({"\n", printable_line(name_), ": more problems are not shown"});
+    if (is_full() || count > max_shown)
+      lines += joined({"\n", printable_line(name_), ": more problems are not shown"});
     return lines;
   }
 
@@ -220,7 +251,39 @@ class DataText final : public DataFile {
     std::string message{};
     /// For a missing member, the entries to suggest for `optional_members`.
     const std::string* optional = nullptr;
+    /// The key that the message is about, and does not quote.
+    std::string_view key{};
+
+    [[nodiscard]] ProblemCause cause() const noexcept { return {message, optional, key}; }
   };
+
+  void report_key(ValueRef key, std::string_view problem) {
+    const std::size_t count = problems_.size();
+    report(key, problem);
+    if (problems_.size() > count) problems_.back().key = key.text();
+  }
+
+  /// Returns words such as ` (also on lines 9, 14 and 3 more)`, for all but the first of `alike`.
+  [[nodiscard]] std::string other_lines(const std::vector<const Problem*>& alike) const {
+    constexpr std::size_t most_listed = 5;
+    if (alike.size() == 1) return {};
+    std::string out = alike.size() == 2 ? " (also on line " : " (also on lines ";
+    for (std::size_t i = 1; i < alike.size() && i <= most_listed; ++i)
+      out.append(i == 1 ? "" : ", ").append(line_of(alike[i]->offset));
+    if (alike.size() - 1 > most_listed)
+      out += joined({" and ", std::to_string(alike.size() - 1 - most_listed), " more"});
+    return out + ")";
+  }
+
+  [[nodiscard]] std::size_t line_number(std::size_t offset) const {
+    if (line_starts_.empty()) {
+      line_starts_.push_back(0);
+      for (std::size_t at = 0; at < text_.size(); ++at)
+        if (text_[at] == '\n') line_starts_.push_back(at + 1);
+    }
+    const auto next = std::upper_bound(line_starts_.begin(), line_starts_.end(), offset);
+    return static_cast<std::size_t>(next - line_starts_.begin());
+  }
 
   void add(std::size_t offset, std::size_t node, std::string_view problem) {
     if (!is_full()) problems_.push_back({offset, node, std::string(problem)});
@@ -270,7 +333,8 @@ class DataText final : public DataFile {
   }
 
   static bool is_among(MemberNames names, std::string_view name) {
-    return std::find(names.begin(), names.end(), name) != names.end();
+    return std::any_of(names.begin(), names.end(),
+                       [&](std::string_view member) { return names_member(name, member); });
   }
 
   [[nodiscard]] std::string advice(MemberNames members, std::string_view key) const {
@@ -293,8 +357,10 @@ class DataText final : public DataFile {
   /// Sorted by node.
   std::vector<Place> places_{};
   std::vector<Problem> problems_{};
-  /// The number of problems that come from `reject_last`.
-  std::size_t rejected_ = 0;
+  /// The nodes about which nothing more is reported.
+  std::set<std::size_t> rejected_{};
+  /// The offsets at which lines start. It is empty until a line is needed.
+  mutable std::vector<std::size_t> line_starts_{};
   // For YAML, by node.
   std::set<std::size_t> blanks_{};
   // For a table.

@@ -7,7 +7,8 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <cstdio>
+#include <iterator>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -29,7 +30,7 @@ class LayeredData final : public DataFile {
     if (layers_.size() == 1) return;
     Parts roots;
     for (const auto& layer : layers_) roots.push_back({layer.get(), layer->root()});
-    append_merged(std::move(roots));
+    root_ = merged(std::move(roots));
   }
 
   /// Returns what to read from. A single layer needs no merging.
@@ -38,11 +39,29 @@ class LayeredData final : public DataFile {
     return *this;
   }
 
-  [[nodiscard]] ValueRef root() const override { return tape_.cursor<ValueRef>(); }
+  [[nodiscard]] ValueRef root() const override { return root_; }
   [[nodiscard]] std::optional<Value> reread(const ValueReader& scalar,
                                             ScalarKind wanted) const override {
     const Part part = parts_of(node_of(scalar)).back();
     return part.layer->reread({part.value, place_of(scalar)}, wanted);
+  }
+  [[nodiscard]] bool is_blank(ValueRef node) const override {
+    const Part part = parts_of(node).back();
+    return part.layer->is_blank(part.value);
+  }
+  [[nodiscard]] ValueRef member(ValueRef object, std::string_view name) override {
+    Parts values;
+    for (const Part& part : parts_of(object))
+      if (const ValueRef value = part.layer->member(part.value, name))
+        values.push_back({part.layer, value});
+    // Only now is it known that two spellings are one member, and not two keys of a map.
+    ValueRef found;
+    for (const MemberRef each : object.members()) {
+      if (!DataText::names_member(each.key.text(), name)) continue;
+      if (found) return merged(std::move(values));
+      found = each.value;
+    }
+    return found;
   }
   [[nodiscard]] bool is_full() const override {
     return std::ranges::any_of(layers_, &DataText::is_full);
@@ -83,17 +102,31 @@ class LayeredData final : public DataFile {
     Parts parts{};
   };
 
+  struct Merged {
+    Tape tape{};
+    /// Sorted by offset.
+    std::vector<Origin> origins{};
+  };
+
+  ValueRef merged(Parts parts) {
+    auto out = std::make_unique<Merged>();
+    append_merged(*out, std::move(parts));
+    const auto value = out->tape.cursor<ValueRef>();
+    merged_.emplace(value, std::move(out));
+    return value;
+  }
+
   /// Returns the depth of the value.
-  std::uint16_t append_merged(Parts parts) {
-    for (std::size_t i = 1; i < parts.size(); ++i) warn_if_erased(parts, i);
+  static std::uint16_t append_merged(Merged& out, Parts parts) {
+    for (std::size_t i = 1; i < parts.size(); ++i) reject_if_erased(parts, i);
     // Anything but an object replaces what is below it, and is replaced by what is above it.
     auto first = parts.end() - 1;
     while (first != parts.begin() && first->value.is_object() && (first - 1)->value.is_object())
       --first;
     parts.erase(parts.begin(), first);
-    origins_.push_back({tape_.size(), parts});
+    out.origins.push_back({out.tape.size(), parts});
     if (parts.size() == 1) {
-      tape_.append(parts.front().value);
+      out.tape.append(parts.front().value);
       return parts.front().value.depth();
     }
     Parts keys;
@@ -105,37 +138,32 @@ class LayeredData final : public DataFile {
         same.push_back({part.layer, member.value});
       }
     }
-    NodeEncoder nodes(tape_);
+    NodeEncoder nodes(out.tape);
     const std::size_t object = nodes.open_value(Tag::object, LoadedForm::literal);
     std::uint16_t depth = 0;
     for (const Part& key : keys) {
-      append_merged({key});
-      depth = (std::max)(depth, append_merged(std::move(values[key.value.text()])));
+      append_merged(out, {key});
+      depth = (std::max)(depth, append_merged(out, std::move(values[key.value.text()])));
     }
     nodes.close_value(object, ++depth);
     return depth;
   }
 
-  /// Commenting out the last member of a mapping leaves a key without a value, which is null. This
-  /// is no error, because programs may rely on it. `as` returns only the value, so it is printed.
-  void warn_if_erased(const Parts& parts, std::size_t index) {
+  /// Commenting out the last member of a mapping leaves a key without a value, which is null.
+  static void reject_if_erased(const Parts& parts, std::size_t index) {
     const Part& part = parts[index];
     if (!part.layer->is_blank(part.value)) return;
-    while (index > 0 && parts[index - 1].value.is_object() &&
-           parts[index - 1].value.members().empty())
-      --index;
-    if (index == 0 || !parts[index - 1].value.is_object() || ++warnings_ > DataText::max_problems)
-      return;
-    const std::string line = part.layer->line_about(
-        part.value,
-        joined({"a key without a value erases the object from ", parts[index - 1].layer->name(),
-                "; delete the key to keep that object, or write null to erase it"}));
-    static_cast<void>(std::fputs(joined({"tfpp: warning: ", line, "\n"}).c_str(), stderr));
+    if (!parts[index - 1].value.is_object()) return;
+    part.layer->reject(part.value,
+                       joined({"the key has no value; write {} to keep the object from ",
+                               parts[index - 1].layer->name(), ", or null to erase it"}));
   }
 
   [[nodiscard]] Parts parts_of(ValueRef node) const {
-    const std::size_t offset = tape_.offset_of(node);
-    const Origin& origin = *(std::ranges::upper_bound(origins_, offset, {}, &Origin::offset) - 1);
+    const Merged& whole = *std::prev(merged_.upper_bound(node))->second;
+    const std::size_t offset = whole.tape.offset_of(node);
+    const Origin& origin =
+        *(std::ranges::upper_bound(whole.origins, offset, {}, &Origin::offset) - 1);
     if (origin.offset == offset) return origin.parts;
     DataText& layer = *origin.parts.front().layer;
     const std::size_t start = layer.tape().offset_of(origin.parts.front().value);
@@ -143,10 +171,9 @@ class LayeredData final : public DataFile {
   }
 
   std::vector<std::unique_ptr<DataText>> layers_;
-  Tape tape_{};
-  /// Sorted by offset.
-  std::vector<Origin> origins_{};
-  std::size_t warnings_ = 0;
+  ValueRef root_{};
+  /// The root, and each member of a struct that the layers spell differently.
+  std::map<NodeRef, std::unique_ptr<Merged>> merged_{};
 };
 
 }  // namespace tfpp::detail

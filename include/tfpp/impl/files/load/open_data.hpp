@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/load/setting_place.hpp>
 #include <tfpp/document.hpp>
 
 #include <cstddef>
+#include <initializer_list>
+#include <vector>
 
 /// The parsers of settings. Only a file that includes both load.hpp and structs.hpp can call them,
 /// so the later of the two includes this header.
@@ -12,6 +15,7 @@ namespace tfpp::detail {
 class DataFile;
 class LayeredData;
 struct MemberNames;
+struct SettingStep;
 
 /// Owns a parsed settings file, or the layers of one.
 class OpenData {
@@ -32,6 +36,15 @@ class OpenData {
 
  private:
   LayeredData* data_;
+};
+
+/// @param index keeps what the first search has found out about the `layers`
+SettingPlace find_setting(const std::vector<Source>& layers, const Memo& index,
+                          std::initializer_list<SettingStep> steps);
+
+template <class... Steps>
+struct SettingSearch {
+  static constexpr auto find = &find_setting;
 };
 
 }  // namespace tfpp::detail

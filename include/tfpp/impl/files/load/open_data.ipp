@@ -1,15 +1,20 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/load/loaded_value.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/memo_mutex.hpp>
 #include <tfpp/impl/files/load/data_parser.hpp>
 #include <tfpp/impl/files/load/layered_data.hpp>
 #include <tfpp/impl/files/load/open_data.hpp>
+#include <tfpp/impl/files/load/setting_lines.hpp>
 #include <tfpp/impl/files/load/table_data.hpp>
 #include <tfpp/impl/files/load/yaml_data.hpp>
 
 #include <cstddef>
+#include <initializer_list>
 #include <memory>
+#include <mutex>
 #include <utility>
 #include <vector>
 
@@ -54,5 +59,24 @@ TFPP_INLINE OpenData::~OpenData() { delete data_; }  // NOLINT(cppcoreguidelines
 TFPP_INLINE DataFile& OpenData::file() const noexcept { return data_->file(); }
 
 TFPP_INLINE void OpenData::throw_problems() const { data_->throw_problems(); }
+
+TFPP_INLINE SettingPlace find_setting(const std::vector<Source>& layers, const Memo& index,
+                                      std::initializer_list<SettingStep> steps) {
+  const std::lock_guard lock(memo_mutex());
+  if (index.content.empty()) {
+    SettingLines lines;
+    for (const Source& layer : layers) {
+      const std::unique_ptr<DataText> file =
+          parsed_data(layer, /*ignores_unknown_keys=*/true, nullptr, /*is_struct=*/true);
+      if (!file->has_value()) file->throw_problems();
+      lines.add_layer(*file);
+    }
+    index.content.ensure<SettingLines>() = std::move(lines);
+  }
+  SettingLines::Search search(*index.content.get<SettingLines>());
+  for (const SettingStep& step : steps)
+    step.is_index ? search.enter(step.index) : search.enter(step.key);
+  return search.place();
+}
 
 }  // namespace tfpp::detail

@@ -26,6 +26,9 @@ inline std::optional<SourceRange> range_of_line(const std::source_location& wher
   return SourceRange{where.file_name(), position, position};
 }
 
+/// Returns the places in the settings that a top-level block was built from.
+std::vector<SourceRange> settings_of(BlockRef block);
+
 /// Maps positions in the text of a document back to the C++ lines that built it.
 class BuiltLines {
  public:
@@ -38,7 +41,7 @@ class BuiltLines {
   /// Returns the built block for a top-level block of the loaded document, or a null cursor.
   [[nodiscard]] BlockRef built(std::uint32_t entry) const noexcept { return built_[entry]; }
 
-  /// Sets `built_at` in a diagnostic for this document.
+  /// Sets `built_at` and `built_from` in a diagnostic for this document.
   void add_to(Diagnostic& diagnostic) const;
 
   /// Returns the line of the innermost argument or block at `offset` that has a line. Linear in the
@@ -49,7 +52,7 @@ class BuiltLines {
  private:
   using Id = JsonLayout::Id;
 
-  /// Returns whether C++ code built any part of an item. Loaded blocks need not be searched.
+  /// Returns whether C++ code built any part of an item. Other blocks need not be searched.
   static bool has_line(ItemRef item);
 
   /// Returns the item of `block` at `offset`, or null. Moves `value` from the block's body to that

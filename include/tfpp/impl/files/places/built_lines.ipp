@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/model/settings_note.hpp>
 #include <tfpp/impl/document/view/block_finder.hpp>
 #include <tfpp/impl/document/write/data_blocks.hpp>
 #include <tfpp/impl/document/write/generated_once.hpp>
@@ -19,6 +20,18 @@
 
 namespace tfpp::detail {
 
+TFPP_INLINE std::vector<SourceRange> settings_of(BlockRef block) {
+  std::vector<SourceRange> places;
+  if (!block) return places;
+  for (const auto [key, value] : block.notes()) {
+    if (key.text() != settings_note) continue;
+    const std::size_t colon = value.text().rfind(':');
+    const SourcePosition line{0, std::stoul(std::string(value.text().substr(colon + 1))), 0};
+    places.push_back({std::string(value.text().substr(0, colon)), line, line});
+  }
+  return places;
+}
+
 TFPP_INLINE BuiltLines::BuiltLines(const Document& built, const Document& loaded)
     : loaded_(loaded), places_(loaded) {
   std::unordered_map<std::string, std::vector<BlockRef>> blocks;
@@ -28,7 +41,9 @@ TFPP_INLINE BuiltLines::BuiltLines(const Document& built, const Document& loaded
     blocks[describe_block(node_of(block))].push_back(node_of(block));
   for (const BlockView& block : loaded.blocks()) {
     std::vector<BlockRef>& alike = blocks[describe_block(node_of(block))];
-    built_.push_back(alike.empty() || !has_line(alike.back()) ? BlockRef() : alike.back());
+    const bool has_place =
+        !alike.empty() && (has_line(alike.back()) || is_from_settings(alike.back()));
+    built_.push_back(has_place ? alike.back() : BlockRef());
     if (!alike.empty()) alike.pop_back();
     BlockRef& own = built_.back();
     const AttributeBlocks at = attributes_of(own);
@@ -48,7 +63,9 @@ TFPP_INLINE void BuiltLines::add_to(Diagnostic& diagnostic) const {
   if (entry == BlockTree::none &&
       diagnostic.violates(rules::unknown_type, rules::redundant_ignore_changes))
     entry = BlockFinder(loaded_).find(BlockAddress::parse(diagnostic.address));
-  if (entry != BlockTree::none) diagnostic.built_at = at(entry, offset);
+  if (entry == BlockTree::none) return;
+  diagnostic.built_at = at(entry, offset);
+  diagnostic.built_from = settings_of(built_[entry]);
 }
 
 TFPP_INLINE std::optional<SourceRange> BuiltLines::at(std::uint32_t entry,

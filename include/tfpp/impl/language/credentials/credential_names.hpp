@@ -5,6 +5,7 @@
 #include <tfpp/impl/base/text/ascii_case.hpp>
 #include <tfpp/impl/base/text/misspelling.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -64,9 +65,7 @@ inline constexpr std::string_view describing_words =
 inline constexpr std::string_view pair_labels[] = {"name", "Name", "key", "Key"};
 
 inline bool is_pair_label(std::string_view member) noexcept {
-  for (const std::string_view label : pair_labels)
-    if (member == label) return true;
-  return false;
+  return std::ranges::count(pair_labels, member) != 0;
 }
 inline bool is_pair_value(std::string_view member) noexcept {
   return member == "value" || member == "Value";
@@ -166,8 +165,7 @@ inline bool names_secret_in_script(std::string_view name) noexcept {
 /// That decides what a reader of the state copies, so these words must not change.
 inline bool names_secret_in_backend(std::string_view name) {
   const std::string lower = in_lowercase(name);
-  for (const std::string_view word :
-       {"auth", "cookie", "credential", "key", "pass", "secret", "token"})
+  for (const auto* word : {"auth", "cookie", "credential", "key", "pass", "secret", "token"})
     if (lower.find(word) != std::string::npos) return true;
   return false;
 }

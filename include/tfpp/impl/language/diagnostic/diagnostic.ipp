@@ -11,10 +11,12 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace tfpp {
 
@@ -106,12 +108,72 @@ inline bool has_location(const Diagnostic& diagnostic) noexcept {
          diagnostic.range.end.offset != 0;
 }
 
-/// Returns a prefix such as `main.tf.json:12:7: `.
-inline std::string location_prefix(const SourceRange& range) {
+/// Returns a text such as `main.tf.json:12:7`.
+inline std::string location_text(const SourceRange& range) {
   std::string out = range.file.empty() ? std::string("<text>") : range.file;
   (out += ':') += std::to_string(range.start.line);
   if (range.start.column != 0) (out += ':') += std::to_string(range.start.column);
-  return out += ": ";
+  return out;
+}
+
+/// Returns the place at which a user can correct a diagnostic, or null.
+inline const SourceRange* place_to_edit(const Diagnostic& diagnostic) noexcept {
+  if (!diagnostic.built_from.empty()) return diagnostic.built_from.data();
+  if (diagnostic.built_at) return &*diagnostic.built_at;
+  return has_location(diagnostic) ? &diagnostic.range : nullptr;
+}
+
+/// Returns a text that two diagnostics share if they have one cause.
+inline std::string cause_of(const Diagnostic& diagnostic) {
+  std::string detail = diagnostic.detail;
+  const std::string& own = diagnostic.address;
+  if (const std::size_t at = detail.find(own); at != std::string::npos)
+    detail.erase(at, own.size());
+  return joined({word_of(diagnostic.severity), diagnostic.rule, "\n", diagnostic.summary, "\n",
+                 diagnostic.built_at ? location_text(*diagnostic.built_at) : "", "\n", detail});
+}
+
+/// Returns a name for one of several diagnostics with the same cause.
+inline std::string other_place(const Diagnostic& diagnostic) {
+  std::string place;
+  if (!diagnostic.built_from.empty()) {
+    place = location_text(diagnostic.built_from[0]);
+  } else if (diagnostic.built_at) {
+    place = diagnostic.range.file;
+  } else if (has_location(diagnostic)) {
+    place = location_text(diagnostic.range);
+  }
+  if (place.empty() || diagnostic.address.empty()) return place + diagnostic.address;
+  return joined({place, " (", diagnostic.address, ")"});
+}
+
+/// Appends the first diagnostic of each cause, and where the others are.
+inline void append_by_cause(std::string& out, const std::vector<Diagnostic>& all) {
+  constexpr std::size_t most_listed = 3;
+  struct Group {
+    const Diagnostic* first;
+    std::size_t others;
+    std::size_t listed[most_listed];
+  };
+  std::map<std::string, std::size_t> numbers;
+  std::vector<Group> causes;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    const std::size_t number = numbers.try_emplace(cause_of(all[i]), causes.size()).first->second;
+    if (number == causes.size()) {
+      causes.push_back({&all[i], 0, {}});
+    } else if (const std::size_t other = causes[number].others++; other < most_listed) {
+      causes[number].listed[other] = i;
+    }
+  }
+  for (const Group& cause : causes) {
+    out += cause.first->text();
+    if (cause.others == 0) continue;
+    std::string line = joined({"  and ", std::to_string(cause.others), " more"});
+    for (std::size_t i = 0; i < cause.others && i < most_listed; ++i)
+      if (const std::string place = other_place(all[cause.listed[i]]); !place.empty())
+        line.append(i == 0 ? ": " : ", ").append(place);
+    (out += printable_line(line)) += cause.others > most_listed ? ", ...\n" : "\n";
+  }
 }
 
 TFPP_INLINE void append_lines(std::string& out, std::string_view text) {
@@ -178,6 +240,13 @@ inline void append_json_snippet(JsonReport& report, const Diagnostic& diagnostic
   report.end_object();
 }
 
+inline void append_json_line(JsonReport& report, const SourceRange& line) {
+  report.begin_object();
+  report.member("filename", line.file);
+  report.member("line", line.start.line);
+  report.end_object();
+}
+
 /// Appends one element of the `diagnostics` array.
 inline void append_json(JsonReport& report, const Diagnostic& diagnostic) {
   report.begin_object();
@@ -188,10 +257,13 @@ inline void append_json(JsonReport& report, const Diagnostic& diagnostic) {
   if (!diagnostic.rule.empty()) report.member("rule", diagnostic.rule);
   if (diagnostic.built_at) {
     report.key("built_at");
-    report.begin_object();
-    report.member("filename", diagnostic.built_at->file);
-    report.member("line", diagnostic.built_at->start.line);
-    report.end_object();
+    append_json_line(report, *diagnostic.built_at);
+  }
+  if (!diagnostic.built_from.empty()) {
+    report.key("built_from");
+    report.begin_array();
+    for (const SourceRange& line : diagnostic.built_from) append_json_line(report, line);
+    report.end_array();
   }
   if (has_location(diagnostic)) append_json_range(report, diagnostic);
   if (!diagnostic.snippet.empty()) append_json_snippet(report, diagnostic);
@@ -201,11 +273,9 @@ inline void append_json(JsonReport& report, const Diagnostic& diagnostic) {
 }  // namespace detail
 
 TFPP_INLINE std::string Diagnostic::text() const {
-  const std::optional<SourceRange>& built = built_at;
-  const bool is_nameless = built && range.file.empty();
-  std::string headline;
-  if (is_nameless || detail::has_location(*this))
-    headline = detail::location_prefix(is_nameless ? *built : range);
+  const SourceRange* const first = detail::place_to_edit(*this);
+  const bool is_nameless = first != &range && range.file.empty();
+  std::string headline = first == nullptr ? "" : detail::location_text(*first) + ": ";
   ((headline += detail::word_of(severity)) += ": ") += summary;
   if (!rule.empty()) ((headline += " [") += rule) += ']';
   std::string out;
@@ -216,17 +286,23 @@ TFPP_INLINE std::string Diagnostic::text() const {
   if (!snippet.empty()) detail::append_snippet(out, *this, !is_nameless);
   detail::append_lines(out, detail);
   const auto add_note = [&](const SourceRange& where, std::string_view note) {
-    add(std::string("  ").append(detail::location_prefix(where)).append(note));
+    if (&where != first) add(detail::joined({"  ", detail::location_text(where), ": ", note}));
   };
   if (related) add_note(*related, related_note);
-  if (built && !is_nameless) add_note(*built, "built here");
+  for (const SourceRange& layer : built_from) add_note(layer, "also set here");
+  if (built_at) add_note(*built_at, "built here");
+  if (!range.file.empty() && range.end.offset != 0) {
+    add_note(range, "written here");
+  } else if (!range.file.empty() && first != &range) {
+    add(detail::joined({"  ", range.file, ": written here"}));
+  }
   return out;
 }
 
 TFPP_INLINE std::string Diagnostics::text() const {
   std::string out;
-  for (const Diagnostic& diagnostic : list_) out += diagnostic.text();
-  for (const Diagnostic& note : notes_) out += note.text();
+  detail::append_by_cause(out, list_);
+  detail::append_by_cause(out, notes_);
   return out;
 }
 

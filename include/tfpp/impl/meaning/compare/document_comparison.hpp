@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/document.hpp>
+#include <tfpp/impl/document/model/headings.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
 #include <tfpp/impl/meaning/compare/block_comparison.hpp>
 #include <tfpp/impl/meaning/compare/body_comparison.hpp>
@@ -30,10 +31,14 @@ class DocumentComparison {
     if constexpr (Listener::listens) {
       if (!all_same) listener_.changed_kind(file_row(a.kind()).name, file_row(b.kind()).name);
     }
-    all_same = files(a, b) && all_same;
+    const Headings headings_a(a);
+    const Headings headings_b(b);
+    // Then one of them may have been loaded from JSON, which has the headings inside the blocks.
+    joins_headings_ = bodies_.with_comments() && headings_a.exist() != headings_b.exist();
+    all_same = files(a, headings_a, b, headings_b) && all_same;
     if (!all_same && !Listener::listens) return false;
-    const PlainArray<TopBlock> blocks_a = sorted_blocks(a);
-    const PlainArray<TopBlock> blocks_b = sorted_blocks(b);
+    const PlainArray<TopBlock> blocks_a = sorted_blocks(a, headings_a);
+    const PlainArray<TopBlock> blocks_b = sorted_blocks(b, headings_b);
     Run x{blocks_a.begin(), blocks_a.end()};
     Run y{blocks_b.begin(), blocks_b.end()};
     while ((!x.empty() || !y.empty()) && (all_same || Listener::listens)) {
@@ -67,6 +72,15 @@ class DocumentComparison {
     std::string_view address{};
     BlockRef block{};
     std::size_t number = 0;
+    /// The headings that count as its first comments.
+    const Headings::Comment* headings = nullptr;
+    std::size_t heading_count = 0;
+
+    void add_to(BodyParts& parts) const {
+      for (std::size_t i = 0; i < heading_count; ++i)
+        if (headings[i].block == number) parts.add_item(headings[i].text, block.row());
+      parts.add_block(block);
+    }
   };
 
   /// A range of blocks, usually those that share a key.
@@ -88,24 +102,23 @@ class DocumentComparison {
   }
 
   /// Compares the items outside of any block: file-level comments and variable values.
-  bool files(const Document& a, const Document& b) {
+  bool files(const Document& a, const Headings& headings_a, const Document& b,
+             const Headings& headings_b) {
     BodyParts x(bodies_.with_comments());
     BodyParts y(bodies_.with_comments());
-    add_items_of_file(x, a);
-    add_items_of_file(y, b);
+    add_items_of_file(x, a, headings_a);
+    add_items_of_file(y, b, headings_b);
     return bodies_.bodies(x, y, *file_row(a.kind()).row);
   }
-  static void add_items_of_file(BodyParts& parts, const Document& document) {
+  void add_items_of_file(BodyParts& parts, const Document& document,
+                         const Headings& headings) const {
     const grammar::BlockType& row = *file_row(document.kind()).row;
-    parts.add_items(header_of(document).items(), row);
-    tree_of(document).for_each(
-        [&](std::size_t comment) {
-          parts.add_item(tape_of(document).cursor<ItemRef>(comment), row);
-        },
-        [](std::uint32_t /*entry*/) {});
+    if (holds_values(document.kind())) return parts.add_items(header_of(document).items(), row);
+    for (const Headings::Comment& comment : headings.comments())
+      if (!joins_headings_ || comment.block == BlockTree::none) parts.add_item(comment.text, row);
   }
 
-  PlainArray<TopBlock> sorted_blocks(const Document& document) {
+  PlainArray<TopBlock> sorted_blocks(const Document& document, const Headings& headings) {
     PlainArray<TopBlock> blocks;
     for (const BlockTree::Entry& entry : tree_of(document).entries()) {
       const BlockRef block = block_of(document, entry);
@@ -115,6 +128,12 @@ class DocumentComparison {
       key.append(1, '\0').append(block.type());
       const std::string_view kept = strings_.keep(key);
       blocks.push_back({kept, kept.substr(0, address_size), block, blocks.size()});
+    }
+    for (const Headings::Comment& comment : headings.comments()) {
+      if (!joins_headings_ || comment.block == BlockTree::none) continue;
+      TopBlock& block = blocks[comment.block];
+      if (block.headings == nullptr) block.headings = &comment;
+      block.heading_count = static_cast<std::size_t>(&comment - block.headings) + 1;
     }
     sort(blocks, [](const TopBlock& a, const TopBlock& b) { return a.key < b.key; });
     return blocks;
@@ -128,15 +147,17 @@ class DocumentComparison {
     const TopBlock& any = a.empty() ? *b.first : *a.first;
     const grammar::BlockType& row = any.block.row();
     begin(any.address);
-    if (row.merges) {
+    const bool are_single = a.size() == 1 && b.size() == 1;
+    if (are_single && row.ordered)
+      ordered_.push_back({any.address, row.name, a.first->number, b.first->number});
+    if (row.merges || (are_single && a.first->heading_count + b.first->heading_count != 0)) {
       BodyParts x(bodies_.with_comments());
       BodyParts y(bodies_.with_comments());
       add_merged(x, a);
       add_merged(y, b);
       return bodies_.bodies(x, y, row);
     }
-    if (a.size() != 1 || b.size() != 1) return several(a, b, row);
-    if (row.ordered) ordered_.push_back({any.address, row.name, a.first->number, b.first->number});
+    if (!are_single) return several(a, b, row);
     return blocks(a.first->block, b.first->block);
   }
 
@@ -144,10 +165,12 @@ class DocumentComparison {
   /// their own comments.
   void add_merged(BodyParts& parts, const Run& run) const {
     StringArena strings;
-    PlainArray<ItemRef> all;
+    PlainArray<const TopBlock*> all;
     PlainArray<std::string_view> keys;
     for (const TopBlock& block : run) {
       CommentLines comments;
+      for (std::size_t i = 0; i < block.heading_count; ++i)
+        if (block.headings[i].block == block.number) comments.add_item(block.headings[i].text);
       for (const CommentRef comment : block.block.items().comments())
         if (bodies_.with_comments() && comment.path().empty()) comments.add_item(comment);
       std::string key;
@@ -155,12 +178,12 @@ class DocumentComparison {
         if (line.value) CanonicalForm<>::append(key, line.value, grammar::Reading::literal_data);
         (key += line.text) += '\n';
       }
-      all.push_back(block.block);
+      all.push_back(&block);
       keys.push_back(strings.keep(key));
     }
-    for (const ItemRef block :
+    for (const TopBlock *const block :
          sorted_copy(all, [&](std::size_t a, std::size_t b) { return keys[a] < keys[b]; }))
-      parts.add_block(block.as_block());
+      block->add_to(parts);
   }
 
   bool blocks(BlockRef a, BlockRef b) { return BlockComparison::compare(bodies_, a, b); }
@@ -268,6 +291,7 @@ class DocumentComparison {
 
   BodyComparison<Listener> bodies_;
   Listener& listener_;
+  bool joins_headings_ = false;
   StringArena strings_{};
   PlainArray<Ordered> ordered_{};
 };

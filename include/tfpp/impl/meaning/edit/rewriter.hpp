@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/document/model/argument_comments.hpp>
 #include <tfpp/impl/document/model/emptied_blocks.hpp>
+#include <tfpp/impl/document/model/settings_note.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
 #include <tfpp/impl/document/view/block_walk.hpp>
@@ -27,13 +28,17 @@ namespace tfpp::detail {
 /// - `{inner_note, b}`: `Scope::inner` chose `b`.
 /// - `{rendered_note, rendered_note}`: `render_template` wrote the block.
 /// - `{added_local_note, b}`, `{orphaned_local_note, b}`: see data_source_locals.hpp.
-/// - The notes of emptied_blocks.hpp, which hold no addresses.
+/// - The notes of emptied_blocks.hpp and settings_note.hpp, which hold no addresses.
 using ScopeNotes = std::set<std::pair<std::string, std::string>>;
 inline constexpr std::string_view rendered_note = "rendered";
 inline constexpr std::string_view former_name_note = "from";
 inline constexpr std::string_view inner_note = "inner";
 inline constexpr std::string_view added_local_note = "added";
 inline constexpr std::string_view orphaned_local_note = "orphaned";
+
+inline bool may_hold_address(MemberRef note) noexcept {
+  return !is_about_blocks(note) && note.key.text() != settings_note;
+}
 
 inline ScopeNotes notes_of(BlockRef block) {
   ScopeNotes notes;
@@ -122,7 +127,7 @@ class BlockRewriter {
           .value_or(std::string(address.text()));
     };
     for (const MemberRef note : block.notes()) {
-      if (is_about_blocks(note)) {
+      if (!may_hold_address(note)) {
         builder_.note(at, note.key.text(), note.value.text());
       } else {
         builder_.note(at, replaced(note.key), replaced(note.value));

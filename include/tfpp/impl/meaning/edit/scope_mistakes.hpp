@@ -40,7 +40,7 @@ class ScopeMistakes {
     // For addresses that the block may refer to, another that the program may mean.
     std::multimap<std::string_view, std::string_view> rivals;
     for (const MemberRef note : block_.notes()) {
-      if (is_about_blocks(note)) continue;
+      if (!may_hold_address(note)) continue;
       const std::string_view used = note.key.text();
       const std::string_view other = note.value.text();
       if (used == former_name_note) {

@@ -2,10 +2,12 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/api/edit/member.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/value.hpp>
 
 #include <initializer_list>
+#include <optional>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -29,6 +31,14 @@ class ValuesFile : public Document {
     if (value.is_absent()) return erase(name);
     changed().set(name, Literal(value));
     return derived();
+  }
+  /// Sets the member or element at `path` and keeps the rest, like `set_in` of a block.
+  ///
+  ///     values.set_in("envs.prod.size", 3);  // "envs": {"prod": {"size": 3}}
+  Derived& set_in(std::string_view path, const LiteralView& value) & TFPP_LIFETIMEBOUND {
+    const auto name = value.is_absent() ? set_inside(changed(), path, std::nullopt)
+                                        : set_inside(changed(), path, Literal(value));
+    return name ? set(*name, value) : derived();
   }
   /// Sets each of the `members` of a map, a struct or a JSON object, or none if it throws.
   ///
@@ -83,6 +93,11 @@ class ValuesFile : public Document {
     { return static_cast<Derived&&>(this->set(name, value)); }
   TFPP_USAGE("expected set(Name name, LiteralView value), on an object that is not const")
   Derived& set(...) const TFPP_REFUSED;
+  TFPP_BY_VALUE Derived set_in(std::string_view path, const LiteralView& value) &&
+    { return static_cast<Derived&&>(this->set_in(path, value)); }
+  TFPP_USAGE("expected set_in(string_view path, LiteralView value), on an object that is not "
+             "const")
+  Derived& set_in(...) const TFPP_REFUSED;
   TFPP_BY_VALUE Derived set_arguments(const LiteralView& members) &&
     { return static_cast<Derived&&>(this->set_arguments(members)); }
   TFPP_USAGE("expected set_arguments(LiteralView members), on an object that is not const")

@@ -72,7 +72,8 @@ inline bool may_store_secret(const BlockView& block) {
 
 /// Returns whether the literals in an argument of such a block are shown.
 inline bool is_public_in_secret(std::string_view name) {
-  return name.ends_with("name") || name.find("policy") != std::string_view::npos ||
+  return name.ends_with("name") || name.ends_with("_arn") ||
+         name.find("policy") != std::string_view::npos ||
          grammar::has_word("count depends_on labels lifecycle name_prefix policies provider tags",
                            name);
 }
@@ -82,7 +83,7 @@ inline bool is_public_in_secret(std::string_view name) {
 inline bool describes_secret(std::string_view type, std::string_view name) {
   // The ID of an AppRole secret in Vault is the credential itself.
   if (name == "secret_id" && type.ends_with(name)) return false;
-  return grammar::has_word("arn arns backend days id ids ttl type version",
+  return grammar::has_word("arns backend days id ids ttl type version",
                            name.substr(name.rfind('_') + 1)) ||
          grammar::has_word(
              "annotations description environment location member members metadata mount "

@@ -61,7 +61,7 @@ class SecretComments {
       for (const CommentLines::Line& line : lines.lines()) (comment.text += line.text) += '\n';
     }
     const Part values = graph_.add();
-    for (const Part value : body.values) graph_.link(values, Role::operand, value);
+    for (const Part value : body.values) graph_.link(values, SecretGraph::Role::operand, value);
     for (auto& [path, comment] : by_path) {
       comment.part = part_for(comment.text, body);
       comment.owner = body.block;
@@ -71,8 +71,6 @@ class SecretComments {
   }
 
  private:
-  using Role = SecretGraph::Role;
-
   /// Returns whether a line looks like code with a string, such as `pin = "1234"`.
   static bool has_code(std::string_view text) {
     for (const std::string_view line : text::lines_of(text)) {
@@ -98,7 +96,7 @@ class SecretComments {
     has_name(code, [&](std::string_view name) {
       if (!trimmed(text_after(name, code).substr(0, SecretFilter::longest)).starts_with('='))
         return false;
-      graph_.link(expressions_.named(joined({"var.", name})), Role::operand, part);
+      graph_.link(expressions_.named(joined({"var.", name})), SecretGraph::Role::operand, part);
       if (names_credential(name, context_.scope)) graph_.mark(part);
       expressions_.guess_by_name(name, part, context_);
       return false;

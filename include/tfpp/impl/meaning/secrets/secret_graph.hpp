@@ -56,6 +56,8 @@ class SecretGraph {
 
   /// Returns the whole texts that are secret so far.
   [[nodiscard]] const SecretFilter& texts() const noexcept { return texts_; }
+  /// Likewise, but without those that could be a name.
+  [[nodiscard]] const SecretFilter& unusual_texts() const noexcept { return unusual_texts_; }
 
   void link(Part user, Role role, Part used, Path path = {}) {
     const Link& added = parts_[user].links.emplace_back(Link{role, used, std::move(path)});
@@ -207,7 +209,10 @@ class SecretGraph {
       std::vector<Path>& known =
           parts_[next.part].secret_paths[static_cast<std::size_t>(next.marks)];
       if (is_whole(next.part, next.marks) || std::ranges::count(known, next.path) != 0) continue;
-      if (known.empty() && parts_[next.part].is_whole_text) texts_.add(parts_[next.part].text);
+      if (const Node& node = parts_[next.part]; known.empty() && node.is_whole_text) {
+        texts_.add(node.text);
+        if (!SecretFilter::is_like_name(node.text)) unusual_texts_.add(node.text);
+      }
       known.push_back(known.size() == most_paths ? Path() : std::move(next.path));
       for (const Link& each : parts_[next.part].links) follow(each, known.back(), next.marks);
     }
@@ -216,6 +221,7 @@ class SecretGraph {
   std::vector<Node> parts_{};
   std::vector<Mark> pending_{};
   SecretFilter texts_{};
+  SecretFilter unusual_texts_{};
 };
 
 }  // namespace tfpp::detail

@@ -56,10 +56,13 @@ class SecretIndex {
       for (const SecretWalk::Candidate& one : file.candidates.values) add_value(one, found);
     // One secret comment does not hide the others of its block.
     std::vector<NodeRef> comments;
+    const SecretGraph& graph = walk_.graph();
     SecretGraph::Harmless harmless;
     for (const Shown& file : shown_) {
       for (const SecretComments::Comment& one : file.candidates.comments) {
-        if (found.are_in(one.owner) || is_secret(one, harmless))
+        if (found.are_in(one.owner) || graph.is_reached(one.part) ||
+            graph.unusual_texts().has_copy(one.text) ||
+            graph.has_secret_source(one.values, {}, harmless))
           comments.insert(comments.end(), one.nodes.begin(), one.nodes.end());
       }
     }
@@ -98,12 +101,6 @@ class SecretIndex {
       found.with_password.insert(one.node);
     }
     if (!graph.text_of(one.part).empty()) found.texts.emplace(one.node, graph.text_of(one.part));
-  }
-
-  bool is_secret(const SecretComments::Comment& comment, SecretGraph::Harmless& harmless) const {
-    const SecretGraph& graph = walk_.graph();
-    return graph.is_reached(comment.part) || graph.texts().has_copy(comment.text) ||
-           graph.has_secret_source(comment.values, {}, harmless);
   }
 
   SecretWalk walk_{};

@@ -26,12 +26,18 @@ class DataFile {
   /// @throws Error if its meaning is ambiguous.
   [[nodiscard]] virtual std::optional<Value> reread(const ValueReader& scalar,
                                                     ScalarKind wanted) const = 0;
+  /// Returns whether `node` is a null that nobody wrote, as in `tags:`.
+  [[nodiscard]] virtual bool is_blank(ValueRef node) const = 0;
+  /// Returns the value in `object` for the member `name` of a struct, or a null cursor. Its key may
+  /// have hyphens for underscores. Reports an object that has two such keys.
+  [[nodiscard]] virtual ValueRef member(ValueRef object, std::string_view name) = 0;
   /// Returns whether further problems would not be shown.
   [[nodiscard]] virtual bool is_full() const = 0;
   /// Records a problem of a value or key. The file adds its line and path.
   virtual void report(ValueRef node, std::string_view problem) = 0;
   /// Reports that `object` lacks a required member.
-  /// @param optional the `optional_list` of its struct, which is read when the problems are shown
+  /// @param optional the `optional_list` of its struct, which is read when the problems are shown,
+  ///   or null
   virtual void report_missing(ValueRef object, std::string_view name,
                               const std::string* optional) = 0;
   /// Returns the entries that the messages suggest for the `optional_members` of a struct. A struct
@@ -41,7 +47,7 @@ class DataFile {
   virtual void check_keys(ValueRef object, MemberNames members) = 0;
   /// Returns a question if one of `names` is similar to `found`. It does not quote `found`.
   [[nodiscard]] virtual std::string suggestion(MemberNames names, std::string_view found) const = 0;
-  /// @throws Error with one line for each problem, in the order of the text.
+  /// @throws Error with one line for each different problem, in the order of the text.
   virtual void throw_problems() = 0;
 
  protected:

@@ -10,6 +10,7 @@
 #include <cstddef>
 #include <iterator>
 #include <limits>
+#include <stdexcept>
 #include <string>
 #include <type_traits>
 #include <utility>
@@ -23,9 +24,16 @@ concept FixedList = Range<T> && requires {
   std::tuple_size<T>::value;
 };
 
-/// A type that the program reads with its own `tag_invoke`. Only its own `read_value` may read it.
+/// A program's `read_value` accepts this, but that of structs.hpp does not.
+struct LikeReader {
+  operator const ValueReader&() const;  // NOLINT(google-explicit-constructor)
+};
+
+/// A type that has a `read_value` of its own, or needs one because it has its own `tag_invoke`.
 template <class T>
-concept ReadByProgram = !is_std_optional<T> && own_json::Reads<T>;
+concept ReadByProgram = !is_std_optional<T> && (own_json::Reads<T> || requires(LikeReader value) {
+  read_value(value, std::type_identity<T>());
+});
 
 /// Returns whether reading a `T` takes more than `ValueReader::as` can do on its own.
 template <class T>
@@ -113,6 +121,7 @@ T read_as(StructReader& reader, const ValueReader& value) {
   if constexpr (ReadByProgram<T>) {
     return reader.placed(value).template as<T>();
   } else if constexpr (is_std_optional<T>) {
+    if constexpr (PlainStruct<typename T::value_type>) reader.reject_blank(value);
     return value.is_null() ? T() : T(read_as<typename T::value_type>(reader, value));
   } else if constexpr (std::is_enum_v<T>) {
     return static_cast<T>(
@@ -169,7 +178,9 @@ struct DataTarget {
     StructReader reader(file);
     try {
       return read_as<T>(reader, reader.root());
-    } catch (const Error& error) {
+    } catch (const std::runtime_error& error) {
+      reader.fail_root(error);
+    } catch (const std::logic_error& error) {
       reader.fail_root(error);
     }
   }

@@ -75,6 +75,12 @@ class MembersOf<T, boost::mp11::mp_list<M...>> {
                     "optional_members is a list, even of one name; put braces around it");
       for (const std::string_view name : T::optional_members) members.list_as_optional(name);
     }
+    if constexpr (requires { static_cast<const void*>(&T::required_members); }) {
+      static_assert(!TextLike<std::remove_cv_t<decltype(T::required_members)>>,
+                    "required_members is a list, even of one name; put braces around it");
+      for (std::size_t i = 0; i < sizeof...(M); ++i) defaults_[i].is_listed = true;
+      for (const std::string_view name : T::required_members) members.list_as_required(name);
+    }
     return members;
   }
 

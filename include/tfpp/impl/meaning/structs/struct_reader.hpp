@@ -7,6 +7,7 @@
 #include <tfpp/impl/meaning/structs/tables.hpp>
 
 #include <cstddef>
+#include <exception>
 #include <initializer_list>
 #include <string>
 #include <string_view>
@@ -31,7 +32,7 @@ class StructReader {
   /// @pre There is a file.
   [[nodiscard]] ValueReader root() const;
   /// Throws the problems of the file, after `error` has ended the reading of its root.
-  [[noreturn]] void fail_root(const Error& error) const;
+  [[noreturn]] void fail_root(const std::exception& error) const;
 
   [[nodiscard]] bool read_bool(const ValueReader& value) const;
   [[nodiscard]] std::string read_string(const ValueReader& value) const;
@@ -51,6 +52,9 @@ class StructReader {
   /// @param add takes a key and a value, and returns false if the map has that key already
   void read_map(const ValueReader& object,
                 FunctionRef<bool(const ValueReader&, const ValueReader&)> add);
+
+  /// Throws for a key of YAML with nothing after it, where a struct may be left out.
+  void reject_blank(const ValueReader& value) const;
 
   /// Returns a reader whose errors name the current path.
   [[nodiscard]] ValueReader placed(const ValueReader& value) const noexcept;

@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <limits>
 #include <optional>
+#include <stdexcept>
 #include <string>
 #include <string_view>
 #include <type_traits>
@@ -45,10 +46,10 @@ TFPP_INLINE StructReader::~StructReader() = default;
 
 TFPP_INLINE ValueReader StructReader::root() const { return {file_->root(), place_}; }
 
-TFPP_INLINE void StructReader::fail_root(const Error& error) const {
+TFPP_INLINE void StructReader::fail_root(const std::exception& error) const {
   file_->report(file_->root(), error.what());
   file_->throw_problems();
-  throw error;
+  throw Error(error.what());
 }
 
 TFPP_INLINE bool StructReader::read_bool(const ValueReader& value) const {
@@ -113,7 +114,9 @@ void StructReader::within(Step step, const ValueReader& value, FunctionRef<void(
   if (file_ != nullptr) {
     try {
       if (!file_->is_full()) f();
-    } catch (const Error& error) {
+    } catch (const std::runtime_error& error) {
+      file_->report(node_of(value), error.what());
+    } catch (const std::logic_error& error) {
       file_->report(node_of(value), error.what());
     }
     return;
@@ -130,11 +133,15 @@ void StructReader::within(Step step, const ValueReader& value, FunctionRef<void(
 
 TFPP_INLINE void StructReader::read_struct(const ValueReader& object, const InitialMembers& members,
                                            const ReadMember* readers) {
+  if (file_ != nullptr && file_->is_blank(node_of(object)))
+    fail_at({"the key has no value; write {} to use the defaults"});
   require(ValueKind::object, object);
   if (file_ != nullptr) file_->check_keys(node_of(object), members.names);
   for (std::size_t i = 0; i < members.names.size; ++i) {
     const std::string_view name = members.names.first[i];
-    const ValueReader value = object[name];
+    const ValueReader value =
+        file_ == nullptr ? object[name]
+                         : ValueReader(file_->member(node_of(object), name), place_of(object));
     // Terraform too replaces null with the default.
     if (value.is_null() &&
         (members.defaults[i].is_std_optional ? !value.exists() : members.has_default(i)))
@@ -153,6 +160,8 @@ TFPP_INLINE void StructReader::report_missing(const ValueReader& object,
                                               std::size_t index) const {
   const std::string_view name = members.names.first[index];
   if (file_ == nullptr) fail_at({"the required attribute \"", name, "\" is missing"});
+  if (members.defaults[index].is_required)
+    return file_->report_missing(node_of(object), name, nullptr);
   std::string& list = file_->optional_list(members.names);
   const auto suggest = [&](std::string_view member) {
     const std::string entry = joined({"\"", member, "\""});
@@ -186,6 +195,11 @@ TFPP_INLINE void StructReader::read_map(
         fail_at({"an earlier key is the same number; keep only one"});
     });
   });
+}
+
+TFPP_INLINE void StructReader::reject_blank(const ValueReader& value) const {
+  if (file_ != nullptr && file_->is_blank(node_of(value)))
+    fail_at({"the key has no value; write {} to use the defaults, or null to leave it out"});
 }
 
 TFPP_INLINE ValueReader StructReader::placed(const ValueReader& value) const noexcept {

@@ -65,8 +65,10 @@ struct MemberDefault {
   /// Returns whether the member equals a value-initialized object of its type.
   bool (*is_blank)(const void* member) = nullptr;
   bool is_std_optional = false;
-  /// Whether `optional_members` names it.
+  /// Whether `optional_members` names it, or `required_members` does not.
   bool is_listed = false;
+  /// Whether `required_members` names it.
+  bool is_required = false;
 };
 
 /// The members of a new object, which have their initial values.
@@ -75,6 +77,8 @@ struct InitialMembers : StructMembers {
 
   /// Notes an entry of `optional_members`. Throws `Error` if it names no member.
   void list_as_optional(std::string_view name) const;
+  /// Likewise for `required_members`.
+  void list_as_required(std::string_view name) const;
   /// C++ cannot tell `int n = 0;` from `int n;`, so a blank value counts only if it is listed.
   /// Constant evaluation could tell, but not next to a `std::map`, nor, with clang, next to a
   /// `std::string`.

@@ -101,18 +101,26 @@ TFPP_INLINE bool have_same_value(ViewOf view, const void* a, const void* b) {
   return first && second && to_native(*first) == to_native(*second);
 }
 
+/// @param list the name of the list that has `name`
+inline MemberDefault& listed_member(const InitialMembers& members, std::string_view list,
+                                    std::string_view name) {
+  for (std::size_t i = 0; i < members.names.size; ++i)
+    if (members.names.first[i] == without_underscore(name)) return members.defaults[i];
+  fail({list, " lists \"", name, "\", but the struct has no such member"});
+}
+
 TFPP_INLINE void InitialMembers::list_as_optional(std::string_view name) const {
-  for (std::size_t i = 0; i < names.size; ++i) {
-    if (names.first[i] != without_underscore(name)) continue;
-    defaults[i].is_listed = true;
-    return;
-  }
-  fail({"optional_members lists \"", name, "\", but the struct has no such member"});
+  listed_member(*this, "optional_members", name).is_listed = true;
+}
+
+TFPP_INLINE void InitialMembers::list_as_required(std::string_view name) const {
+  listed_member(*this, "required_members", name) = {.is_required = true};
 }
 
 inline std::optional<Value> default_of(const InitialMembers& members, std::size_t index) {
   const MemberDefault& facts = members.defaults[index];
-  if (!facts.is_listed && facts.is_blank(members.addresses[index])) return std::nullopt;
+  if (facts.is_required || (!facts.is_listed && facts.is_blank(members.addresses[index])))
+    return std::nullopt;
   return try_value(members.views[index], members.addresses[index]);
 }
 

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/check/module/views.hpp>
 #include <tfpp/impl/check/testing/narrowing.hpp>
+#include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/files/places/document_places.hpp>
 #include <tfpp/impl/project/predicates/tested_plans.hpp>
 
@@ -30,7 +31,8 @@ inline std::string place_of_block(const Plan& plan, const ResourceChange& object
     for (std::size_t i = module->second.first; i < module->second.second; ++i) {
       const PlanOrigin::Source& source = origin->sources[i];
       const BlockView built = source.built ? block_in(*source.built) : BlockView();
-      if (built && node_of(built).is_built()) return joined({" (", to_text(built.where()), ")"});
+      if (built && node_of(built).is_built())
+        return joined({" (", block_place(node_of(built)), ")"});
       const BlockView block = block_in(origin->files[i]);
       if (!block || source.path.empty()) continue;
       // The program's version has other lines, once it is written again.

@@ -39,6 +39,7 @@ class BuiltBlockLocator {
     if (diagnostic.address.empty()) diagnostic.address = block.address();
     diagnostic.path = path_at(loaded_.partial(), places_, entry, offset);
     diagnostic.built_at = lines_.at(entry, offset);
+    diagnostic.built_from = settings_of(lines_.built(entry));
   }
 
  private:

@@ -33,8 +33,8 @@ TEST(Verdicts, ArePrintedAsTheirMessages) {
 TEST(Verdicts, ShowTheirWarningsWhenTheyPass) {
   const Plan plan = plan_offline(Document().add(Resource("terraform_data", "a")));
   ::testing::internal::CaptureStderr();
-  EXPECT_TRUE(none(plan, destroys()));
-  EXPECT_NE(::testing::internal::GetCapturedStderr().find("warning: an offline plan"),
+  EXPECT_TRUE(none(plan, creates("*_bucket")));
+  EXPECT_NE(::testing::internal::GetCapturedStderr().find("warning: no known type"),
             std::string::npos);
 }
 

@@ -184,7 +184,10 @@ class ModuleReport {
       return item.path == "count" ||
              item.path.substr(0, item.path.find_first_of(".[")) == "for_each";
     };
-    if (section.move == ReportSection::Move::whole && std::ranges::any_of(items, chooses_keys))
+    const Items old = before.node.as_block().items();
+    if (section.move == ReportSection::Move::whole &&
+        (old.argument("count") || old.argument("for_each")) &&
+        std::ranges::any_of(items, chooses_keys))
       section.move = ReportSection::Move::other_keys;
   }
 

@@ -113,7 +113,7 @@ class ReportLayout {
                               joined({"lacks ", paths, ", unlike other added blocks of its type"}));
     }
     if (section.kind == Kind::added && has_shared_item(block))
-      ReportText::insert_note(line, "also has shared arguments, see below");
+      ReportText::insert_note(line, "also has shared arguments");
     return line;
   }
 
