@@ -18,6 +18,9 @@
 /// Reads a file or a string, in JSON or native syntax, into a document. Mistakes in the text are
 /// returned as diagnostics.
 namespace tfpp {
+namespace detail {
+struct LoadedAccess;
+}  // namespace detail
 
 /// Options for `load`, `load_file` and `load_directory`.
 ///
@@ -109,6 +112,9 @@ class Loaded {
   }
 
  private:
+  friend struct detail::LoadedAccess;
+  explicit Loaded(FileKind kind) : document_(detail::DocumentAccess::make(kind)) {}
+
   Document document_;
   Diagnostics diagnostics_;
 };
@@ -116,7 +122,7 @@ class Loaded {
 namespace detail {
 
 /// Loads a text with the target and schemas that `source` records.
-Loaded load_source(Source source, FileKind kind, bool is_override);
+Loaded load_source(Source&& source, FileKind kind, bool is_override);
 
 /// Like `load`, but applies the built-in provider's schema even if `options.schemas` is null.
 Loaded load_with_schemas(std::string text, const LoadOptions& options);

@@ -42,6 +42,10 @@ class ParsedSyntax {
 
 namespace detail {
 
+inline void check_syntax_size(std::string_view text) {
+  if (text.size() >= 0x40000000U) throw Error("an expression must be shorter than 1 GiB");
+}
+
 ParsedSyntax parse(std::string_view text, Lexer::Start start);
 
 /// Quotes the part of `text` around offset `at`, so that a long source does not flood a message.

@@ -56,7 +56,7 @@ class PlainArray {
     if (TFPP_IS_CONSTANT_EVALUATED()) {
       delete[] data_;  // NOLINT(cppcoreguidelines-owning-memory)
     } else {
-      std::free(static_cast<void*>(data_));
+      if (data_ != nullptr) std::free(static_cast<void*>(data_));
     }
   }
 

@@ -16,10 +16,6 @@ namespace tfpp {
 namespace detail {
 
 /// Rejects source that is too long for the 32-bit offsets in a `SyntaxTree`.
-inline void check_syntax_size(std::string_view text) {
-  if (text.size() >= 0x40000000U) throw Error("an expression must be shorter than 1 GiB");
-}
-
 TFPP_INLINE ParsedSyntax parse(std::string_view text, Lexer::Start start) {
   check_syntax_size(text);
   SyntaxTree tree;

@@ -89,7 +89,7 @@ class OffsetIndex {
       grow();
   }
   TFPP_NOINLINE void grow() {
-    PlainArray<Slot> old(slots_.empty() ? 64 : slots_.size() * 2, Slot{});
+    PlainArray<Slot> old(slots_.empty() ? 16 : slots_.size() * 2, Slot{});
     old.swap(slots_);
     // Half of the slots are free, so a branch on that would be unpredictable.
     std::size_t used = 0;

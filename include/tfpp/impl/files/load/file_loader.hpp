@@ -28,34 +28,37 @@ namespace tfpp::detail {
 /// again to produce diagnostics.
 class FileLoader {
  public:
-  FileLoader(Source source, FileKind kind, bool is_override)
-      : source_(std::move(source)),
-        context_{file_row(kind).row,
+  /// @param document Is empty, and of the kind to load. It and `source` must outlive this object.
+  FileLoader(Source& source, Document& document, bool is_override)
+      : source_(source),
+        context_{file_row(document.kind()).row,
                  source_.target,
                  is_override,
                  is_native() ? nullptr : schemas_of(source_),
                  source_.syntax,
                  lasting_name(source_.name),
                  source_.keeps_number_keys},
-        document_(DocumentAccess::make(kind)) {}
+        document_(document) {}
 
-  /// Returns as much of the document as could be read, and adds any problems to `diagnostics`.
-  Document load(Diagnostics& diagnostics) && {
+  /// Reads as much as it can, and moves the source into the document. Adds any problems to
+  /// `diagnostics`.
+  void load(Diagnostics& diagnostics) && {
     if (!is_native()) return std::move(*this).load_json(diagnostics);
     parse_native(nullptr);
-    return finish(diagnostics);
+    finish(diagnostics);
   }
 
   /// Like `load`, for a text in JSON. A header-only caller does not compile the native parser.
-  Document load_json(Diagnostics& diagnostics) && {
+  void load_json(Diagnostics& diagnostics) && {
     if (!parse(source_.text) && scan_json(source_.text, root()).problems.empty()) parse_repaired();
-    return finish(diagnostics);
+    finish(diagnostics);
   }
 
   /// Like `load_json`, for a text that is one value. Returns the tape that holds it.
   Tape load_value(grammar::Reading reading, Diagnostics& diagnostics) && {
     value_reading_ = reading;
-    Document document = std::move(*this).load_json(diagnostics);
+    Document& document = document_;
+    std::move(*this).load_json(diagnostics);
     return std::move(DocumentAccess::tape(document));
   }
 
@@ -77,13 +80,14 @@ class FileLoader {
     return value_reading_ ? JsonRoot::any_value : JsonRoot::container;
   }
 
-  Document finish(Diagnostics& diagnostics) {
+  void finish(Diagnostics& diagnostics) {
     DocumentAccess::source(document_) = std::move(source_);
     if (error_ || !findings_.empty() || first_repair_) report(diagnostics);
-    DocumentAccess::source(document_).loss = has_dropped_text_ ? loss_text(diagnostics) : "";
+    std::string& loss = DocumentAccess::source(document_).loss;
+    loss.clear();
+    if (has_dropped_text_) loss = loss_text(diagnostics);
     if (needs_reading_) JsonReading::apply(document_);
     exempt_unfinished_blocks(document_, context_.is_override);
-    return std::move(document_);
   }
 
   /// Returns whether the text has no syntax errors.
@@ -118,8 +122,8 @@ class FileLoader {
     if (value_reading_) loader.expect_value(*value_reading_);
     error_ = parse_json(text, loader, utf8).error;
     stopped_at_ = loader.last_token();
-    const bool is_blank = text.find_first_not_of(" \t\r\n") == std::string_view::npos;
-    has_dropped_text_ = loader.has_dropped_text() || (error_ && !is_blank);
+    has_dropped_text_ = loader.has_dropped_text() ||
+                        (error_ && text.find_first_not_of(" \t\r\n") != std::string_view::npos);
     findings_ = loader.finish();
     needs_reading_ = !value_reading_ && loader.needs_reading();
   }
@@ -185,9 +189,9 @@ class FileLoader {
                     " deep, which tfpp does not support."})};
   }
 
-  Source source_;
+  Source& source_;
   LoadContext context_;
-  Document document_;
+  Document& document_;
   /// Set if the text is one value instead of a file.
   std::optional<grammar::Reading> value_reading_{};
   std::vector<LoadProblem> findings_{};

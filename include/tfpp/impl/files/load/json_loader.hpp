@@ -145,6 +145,8 @@ class JsonLoader {
   /// Estimates the tape size from a sample, to avoid growing the tape. Whitespace disappears, and
   /// node headers replace the punctuation.
   static std::size_t expected_size(std::string_view source) noexcept {
+    // For a small file, the sample would cost more than the memory is worth.
+    if (source.size() < std::size_t{128} << 10U) return source.size() + source.size() / 2 + 128;
     const std::string_view head = source.substr(0, 4096);
     std::size_t solid = 0;
     for (const char c : head) solid += c == ' ' || c == '\n' ? 0U : 1U;

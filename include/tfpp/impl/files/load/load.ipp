@@ -21,19 +21,20 @@ namespace tfpp {
 namespace detail {
 
 TFPP_INLINE Reloaded reload(const Source& like, FileKind kind, std::string text) {
-  return FileLoader({.name = like.name,
-                     .text = std::move(text),
-                     .target = like.target,
-                     .schemas = like.schemas,
-                     .syntax = like.syntax},
-                    kind, true)
-      .reload();
+  Source source{.name = like.name,
+                .text = std::move(text),
+                .target = like.target,
+                .schemas = like.schemas,
+                .syntax = like.syntax};
+  Document document = DocumentAccess::make(kind);
+  return FileLoader(source, document, true).reload();
 }
 
 TFPP_INLINE ParsedValue parse_value(std::string text, grammar::Reading reading) {
   Diagnostics found;
-  Tape tape =
-      FileLoader({.text = std::move(text)}, FileKind::variables, false).load_value(reading, found);
+  Source source{.text = std::move(text)};
+  Document document = DocumentAccess::make(FileKind::variables);
+  Tape tape = FileLoader(source, document, false).load_value(reading, found);
   if (!found.has_errors()) return {.tape = std::move(tape)};
   // The first messages for malformed JSON may be about the brackets around the mistake.
   for (const Diagnostic& one : found) {
@@ -43,27 +44,30 @@ TFPP_INLINE ParsedValue parse_value(std::string text, grammar::Reading reading) 
   return {.error = found[0]};
 }
 
-/// Ends a load by giving the document its `LoadRecord`.
-inline Loaded with_record(Document&& document, Diagnostics&& diagnostics, bool is_override) {
-  Source& source = DocumentAccess::source(document);
-  const LoadRecord::Conditions conditions{
-      .is_override = is_override,
-      .has_schemas = !source.schemas.empty(),
-      .has_diagnostics = !diagnostics.empty() || !diagnostics.notes().empty()};
-  source.record = Opaque::of(LoadRecord(document, conditions));
-  return {std::move(document), std::move(diagnostics)};
+/// Loads a document where it will stay, because moving one costs as much as a small file.
+struct LoadedAccess {
+  using Load = void (FileLoader::*)(Diagnostics&) &&;
+
+  static Loaded load(Source& text, FileKind kind, bool is_override, Load load) {
+    Loaded out(kind);
+    (FileLoader(text, out.document_, is_override).*load)(out.diagnostics_);
+    Source& source = DocumentAccess::source(out.document_);
+    const LoadRecord::Conditions conditions{
+        .is_override = is_override,
+        .has_schemas = !source.schemas.empty(),
+        .has_diagnostics = !out.diagnostics_.empty() || !out.diagnostics_.notes().empty()};
+    source.record = Opaque::of(LoadRecord(out.document_, conditions));
+    if (out.diagnostics_.has_errors()) source.has_errors = true;
+    return out;
+  }
+};
+
+TFPP_INLINE Loaded load_source(Source&& source, FileKind kind, bool is_override) {
+  return LoadedAccess::load(source, kind, is_override, &FileLoader::load);
 }
 
-TFPP_INLINE Loaded load_source(Source source, FileKind kind, bool is_override) {
-  Diagnostics diagnostics;
-  Document document = FileLoader(std::move(source), kind, is_override).load(diagnostics);
-  return with_record(std::move(document), std::move(diagnostics), is_override);
-}
-
-inline Loaded load_json_source(Source source, FileKind kind, bool is_override) {
-  Diagnostics diagnostics;
-  Document document = FileLoader(std::move(source), kind, is_override).load_json(diagnostics);
-  return with_record(std::move(document), std::move(diagnostics), is_override);
+inline Loaded load_json_source(Source&& source, FileKind kind, bool is_override) {
+  return LoadedAccess::load(source, kind, is_override, &FileLoader::load_json);
 }
 
 inline bool is_override_file(const LoadOptions& options) noexcept {
@@ -71,16 +75,17 @@ inline bool is_override_file(const LoadOptions& options) noexcept {
 }
 
 /// `load_source`, or `load_json_source` if the caller knows the syntax.
-using SourceLoader = Loaded (*)(Source, FileKind, bool);
+using SourceLoader = Loaded (*)(Source&&, FileKind, bool);
 
-inline Loaded load_without_schemas(std::string text, const LoadOptions& options,
+inline Loaded load_without_schemas(std::string&& text, const LoadOptions& options,
                                    SourceLoader load) {
+  const FileName name = FileName::in_any_case(options.name);
   return load({.name = options.name,
                .text = std::move(text),
                .target = options.target,
                .is_loaded = true,
-               .syntax = options.syntax.value_or(file_syntax(options.name))},
-              options.kind ? *options.kind : file_kind(options.name), is_override_file(options));
+               .syntax = options.syntax.value_or(name.syntax)},
+              options.kind.value_or(name.kind), is_override_file(options));
 }
 
 /// Loads JSON again, after it has been given schemas that describe some of its blocks.

@@ -15,7 +15,7 @@ class ReusedStack {
   ReusedStack() = default;
   ReusedStack(const ReusedStack&) = delete;
   ReusedStack& operator=(const ReusedStack&) = delete;
-  ~ReusedStack() { delete[] elements_; }  // NOLINT(cppcoreguidelines-owning-memory)
+  ~ReusedStack() { release(); }
 
   [[nodiscard]] bool empty() const noexcept { return size_ == 0; }
   [[nodiscard]] std::size_t size() const noexcept { return size_; }
@@ -38,16 +38,22 @@ class ReusedStack {
 
  private:
   TFPP_NOINLINE void grow() {
-    T* const more = new T[size_ * 2 + 4]();  // NOLINT(cppcoreguidelines-owning-memory)
+    T* const more = new T[size_ * 2]();  // NOLINT(cppcoreguidelines-owning-memory)
     for (std::size_t i = 0; i != size_; ++i) more[i] = std::move(elements_[i]);
-    delete[] elements_;  // NOLINT(cppcoreguidelines-owning-memory)
+    release();
     elements_ = more;
-    constructed_ = size_ * 2 + 4;
+    constructed_ = size_ * 2;
+  }
+  void release() noexcept {
+    if (constructed_ != few) delete[] elements_;  // NOLINT(cppcoreguidelines-owning-memory)
   }
 
+  /// Most files need no more, and so no allocation.
+  static constexpr std::size_t few = 4;
+  T first_[few]{};
   /// No `std::vector`, which is slow to compile for each `T`.
-  T* elements_ = nullptr;
-  std::size_t constructed_ = 0;
+  T* elements_ = first_;
+  std::size_t constructed_ = few;
   std::size_t size_ = 0;
   T* top_ = nullptr;
 };

@@ -7,9 +7,11 @@
 #include <tfpp/impl/document/tape/tape.hpp>
 #include <tfpp/impl/files/load/loaded_form.hpp>
 #include <tfpp/impl/files/load/template_scan.hpp>
+#include <tfpp/impl/language/syntax/parser.hpp>
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <string_view>
 #include <vector>
 
@@ -162,17 +164,27 @@ class StringEncoder {
   }
 
   TFPP_NOINLINE bool append_parsed_template(std::string_view text) {
-    const ParsedSyntax parsed = parse_template(text);
-    if (parsed.ok()) {
+    check_syntax_size(text);
+    if (parser_ == nullptr) parser_ = std::make_unique<ReusedParser>();
+    Parser& parser = parser_->parser;
+    parser.read_template(text);
+    if (parser.problems().empty()) {
       append_expression(text, ExpressionFlag::is_template);
       return true;
     }
     append_raw(text);
-    problems_ = parsed.problems();
+    problems_.assign(parser.problems().begin(), parser.problems().end());
     return false;
   }
 
+  /// Keeps its buffers from one template to the next.
+  struct ReusedParser {
+    SyntaxTree tree{};
+    Parser parser{tree};
+  };
+
   Tape& tape_;
+  std::unique_ptr<ReusedParser> parser_{};
   std::uintptr_t begin_;
   /// Strings that end at or before this source offset are followed by readable padding.
   std::size_t padded_;
