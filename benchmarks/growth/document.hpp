@@ -25,6 +25,13 @@ inline Seconds set_arguments(int count) {
   });
 }
 
+inline Seconds set_members(int count) {
+  tfpp::Object object;
+  return timed([&] {
+    for (int i = 0; i < count; ++i) object.set(numbered("a#", i), i);
+  });
+}
+
 inline tfpp::Document resources_and_locals(int count) {
   tfpp::Document document;
   for (int i = 0; i < count; ++i)
@@ -230,6 +237,7 @@ inline Seconds render_logic(int count) {
 inline Comparisons document_comparisons() {
   return {
       linear("document/set_arguments", set_arguments, 100'000),
+      linear("document/set_members", set_members, 100'000),
       // Each of these calls moves the bytes after its item, so they are not quite linear.
       {"document/set_arguments_again", [] { return set_arguments_again(8'000); },
        [] { return set_arguments(8'000); }, 30},

@@ -56,10 +56,23 @@ inline Seconds many_edits() {
   });
 }
 
+inline Seconds rename_all(int count) {
+  const auto version = [&](const char* pattern) {
+    tfpp::Document document;
+    for (int i = 0; i < count; ++i)
+      document.add(tfpp::Resource("t", numbered(pattern, i)).set("name", numbered("q#", i)));
+    return document;
+  };
+  const std::string text = tfpp::to_json(version("blue_#"));
+  const tfpp::Document renamed = version("green_#");
+  return timed([&] { require(tfpp::rewrite(text, renamed) != text); });
+}
+
 inline Comparisons rewrite_comparisons() {
   return {
       {.name = "rewrite/one_edit", .subject = one_edit, .baseline = load_and_write, .bar = 8},
       {.name = "rewrite/many_edits", .subject = many_edits, .baseline = load_and_write, .bar = 15},
+      linear("rewrite/rename_all", rename_all, 20'000),
   };
 }
 

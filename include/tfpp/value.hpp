@@ -7,6 +7,7 @@
 #include <tfpp/fwd.hpp>
 #include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/alive.hpp>
+#include <tfpp/impl/base/memo.hpp>
 #include <tfpp/impl/base/opaque.hpp>
 #include <tfpp/impl/document/tape/tape.hpp>
 
@@ -272,7 +273,8 @@ class Object : public detail::StoredValue {
   }
 
   /// Sets the member `key` to `value`. An existing member keeps its position, and an empty
-  /// `std::optional` removes it. Takes time linear in the size of the object.
+  /// `std::optional` removes it. A new key takes constant time on average, and an existing one
+  /// time linear in the size of the object.
   ///
   ///     Object{{"a", 1}, {"b", 2}}.set("a", 3)  // {"a": 3, "b": 2}
   ///
@@ -306,6 +308,13 @@ class Object : public detail::StoredValue {
   Object& comment_here(...) const TFPP_REFUSED;
   // clang-format on
   /// @endcond
+
+ private:
+  /// Returns false if `key` is certainly new. It then counts as one of the keys.
+  bool may_have(std::string_view key);
+
+  /// For a large object, the hashes of all keys that it has had.
+  detail::Memo hashes_{};
 };
 
 /// A list of values of any types (a tuple, in Terraform's type system). Nested braces create

@@ -542,6 +542,19 @@ BOOST_AUTO_TEST_CASE(user_types_must_emit_one_complete_value) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
+BOOST_AUTO_TEST_CASE(a_large_object_still_replaces_and_removes_its_members) {
+  Object large;
+  for (int i = 0; i < 1000; ++i) large.set("k" + std::to_string(i), i);
+  Object copy = large;
+  for (Object* const object : {&large, &copy}) {
+    object->set("k0", 1).set("k999", 1).set("k5", std::nullopt).set("k5", 1).set("k5", 2);
+    BOOST_TEST(object->size() == 1000U);
+  }
+  copy.set("only", 1);
+  large = copy;
+  BOOST_TEST(large.set("only", 2).size() == 1001U);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace value_tests

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/tape/offset_index.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/impl/document/tape/tape_encoder.hpp>
 #include <tfpp/impl/document/tape/value_comments.hpp>
@@ -90,6 +91,21 @@ TFPP_INLINE Object::Object(std::initializer_list<MemberView> members) {
   detail::append_object(tape_, detail::EncodeMode::any, members, 0, &comments_);
 }
 
+TFPP_INLINE bool Object::may_have(std::string_view key) {
+  using namespace detail;
+  constexpr std::size_t least_bytes = 2048;
+  if (hashes_.content.empty() && tape_.size() < least_bytes) return true;
+  const auto add = [](OffsetIndex& to, std::string_view name) {
+    return to.find_or_insert(text::hash(name), 0, [](std::uint32_t) { return true; });
+  };
+  if (hashes_.content.empty()) {
+    OffsetIndex all;
+    for (const MemberRef member : node().members()) add(all, member.key.text());
+    hashes_.content = Opaque::of(all);
+  }
+  return add(hashes_.content.ensure<OffsetIndex>(), key) != OffsetIndex::none;
+}
+
 TFPP_INLINE Object& Object::set(const BasicKey<true>& key,
                                 const ValueView& value) & TFPP_LIFETIMEBOUND {
   using namespace detail;
@@ -104,7 +120,8 @@ TFPP_INLINE Object& Object::set(const BasicKey<true>& key,
   const CommentCode* const code = code_of(added.empty() ? comments_ : added);
   std::size_t at = tape_.size();
   std::size_t removed = 0;
-  for (const MemberRef member : node().members()) {
+  const bool may_exist = may_have(single.cursor<ValueRef>().text());
+  for (const MemberRef member : may_exist ? node().members() : NodeRange<MemberRef>()) {
     if (!same_text(member.key, single.cursor<ValueRef>())) continue;
     if (member.key.is_filled_content() && !key.text().is_marked()) {
       Tape marked;

@@ -11,7 +11,10 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -209,14 +212,21 @@ class BodyRewriter {
       for (Id at = body; at != member; at = layout_.parent(at)) {
         if (!editor_.is_alone(at)) return false;
       }
-      const Id object = layout_.parent(member);
-      for (Id other = layout_.first(object); other != none; other = layout_.next(other)) {
-        if (layout_.is_named(other, key)) return false;
-      }
+      if (names_in(layout_.parent(member)).contains(key)) return false;
       names.emplace_back(member, key);
     }
     for (const auto& [member, key] : names) editor_.rename(member, PieceWriter::quoted(key));
     return true;
+  }
+
+  /// Returns the names that the text has in `object`.
+  const std::set<std::string, std::less<>>& names_in(Id object) {
+    const auto [names, is_new] = names_.try_emplace(object);
+    for (Id each = is_new ? layout_.first(object) : none; each != none; each = layout_.next(each)) {
+      const JsonToken& name = layout_.name(each);
+      names->second.insert(decode_json_string(layout_.slice(name.begin, name.end)));
+    }
+    return names->second;
   }
 
   /// @param property the property after which a new first item is inserted, or `none`
@@ -339,6 +349,7 @@ class BodyRewriter {
   const JsonLayout& layout_;
   JsonEditor& editor_;
   bool keeps_order_;
+  std::map<Id, std::set<std::string, std::less<>>> names_{};
 };
 
 }  // namespace tfpp::detail
