@@ -52,6 +52,17 @@ BOOST_AUTO_TEST_CASE(a_heading_between_blocks_is_found_in_the_converted_folder) 
   BOOST_TEST(run.out + run.err == "");
 }
 
+BOOST_AUTO_TEST_CASE(a_comment_that_two_roots_gain_is_printed_once_and_last) {
+  const std::string commented = "# New.\noutput o { value = 1 }\n";
+  const Sandbox box(Files{{"a/dev/main.tf", "output o { value = 1 }\n"},
+                          {"a/prod/main.tf", "output o { value = 1 }\nlocals { x = 1 }\n"},
+                          {"b/dev/main.tf", commented},
+                          {"b/prod/main.tf", commented + "locals { x = 2 }\n"}});
+  BOOST_TEST(box.run("tfpp diff -r a b").out ==
+             "~ directory prod\n    ~ local.x: 1 -> 2\n"
+             "~ directories dev, prod\n    ~ output.o\n        + comment: New.\n");
+}
+
 BOOST_AUTO_TEST_CASE(a_note_says_when_a_missing_module_hides_values) {
   const auto call = [](const std::string& input) {
     return "module m {\n source = \"./net\"\n " + input + "\n}\n";

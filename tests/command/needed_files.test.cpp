@@ -144,6 +144,31 @@ BOOST_AUTO_TEST_CASE(a_recursive_diff_prints_a_change_of_several_roots_once) {
   BOOST_TEST(box.run("cp -r new same; tfpp diff -r new/ same").status == 0);
 }
 
+BOOST_AUTO_TEST_CASE(diff_fails_for_any_file_that_terraform_would_list_or_read) {
+  struct Case {
+    const char* value;
+    const char* file;
+    /// Null if the later version lacks the file.
+    const char* after;
+  };
+  for (const auto& [value, file, after] :
+       {Case{R"(fileset(path.module, "*.{yaml,yml}"))", "m/b.yaml", nullptr},
+        Case{R"(file("${path.module}/cfg/${var.e}.tfvars"))", "m/cfg/a.tfvars", "n = 2"},
+        Case{R"(templatefile("t.tftpl", {}))", "m/b.txt", "n = 2"},
+        Case{"file(var.p)", "data/a.txt", "n = 2"}, Case{"1", "m/env/prod.tfvars", "n = 2"},
+        Case{"2", "m/.terraform.lock.hcl", "n = 2"}}) {
+    Files files{{std::string("o/") + file, "n = 1"}};
+    if (after != nullptr) files.emplace(std::string("n/") + file, after);
+    for (const std::string side : {"o/m/", "n/m/"}) {
+      files.emplace(side + "main.tf",
+                    std::string("variable p { default = \"../data/a.txt\" }\noutput o { value = ") +
+                        value + " }");
+      files.emplace(side + "t.tftpl", "${file(\"b.txt\")}");
+    }
+    BOOST_TEST(Sandbox(files).run("tfpp diff -r o n").status == 1, value);
+  }
+}
+
 BOOST_AUTO_TEST_CASE(diff_has_no_note_if_nothing_else_can_differ) {
   const std::string call = R"(module "m" { source = "../m" })";
   const Sandbox box(Files{{"a/main.tf", call}, {"b/main.tf", call}, {"m/main.tf", "locals {}"}});

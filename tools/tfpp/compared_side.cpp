@@ -77,6 +77,9 @@ ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>&
   }
   tfpp::LoadedDirectory loaded = valid_module(path, target, schemas, errors);
   std::vector<NeededPath> needed = needed_paths_of_tree(loaded, schemas);
+  // The module's own values may lead a computed path out of its directory.
+  for (NeededPath& used : paths_in_use(loaded, {}))
+    if (!used.is_written && !used.is_module) needed.push_back(std::move(used));
   std::set<std::string> read;
   bool has_native_file = false;
   std::multimap<std::string, std::string> comments;

@@ -26,6 +26,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -52,6 +53,10 @@ struct Comparison : tfpp::DiffOptions {
   }
 };
 
+bool is_regular_file(const std::string& path) {
+  return tfpp::detail::system::type_of(path) == tfpp::detail::system::FileType::regular;
+}
+
 /// Returns the schemas that `tfpp check` would use for either side.
 std::optional<tfpp::Schemas> found_schemas(const DiffArguments& arguments) {
   std::set<std::string> files;
@@ -62,7 +67,7 @@ std::optional<tfpp::Schemas> found_schemas(const DiffArguments& arguments) {
   std::optional<tfpp::Schemas> all;
   for (const std::string& file : files) {
     // Reading a pipe may never end.
-    if (tfpp::detail::system::type_of(file) == tfpp::detail::system::FileType::regular) {
+    if (is_regular_file(file)) {
       if (const tfpp::LoadedSchemas loaded = tfpp::load_schemas(file)) {
         (all ? *all : all.emplace()).add(loaded.partial());
         continue;
@@ -208,6 +213,16 @@ std::map<std::string, char> differing_files(const NeededPath& needed,
   return signs;
 }
 
+/// Returns whether `path` may be a template that reads other files, as with `${file("a.txt")}`.
+bool reads_files(const std::string& path) {
+  if (!is_regular_file(path)) return false;
+  const std::string text = read_text(path);
+  const std::size_t first = std::min(text.find("${"), text.find("%{"));
+  return std::ranges::any_of(
+      std::initializer_list<const char*>{"file(", "fileset(", "filebase64", "filemd5(", "filesha"},
+      [&](const char* call) { return text.find(call, first) != std::string::npos; });
+}
+
 /// Compares pairs of modules or files, with the local modules and the files that they read.
 class TreeComparison {
  public:
@@ -223,10 +238,11 @@ class TreeComparison {
     for (const std::string& top : {before, after}) {
       if (!is_directory_path(top))
         throw CommandError("--recursive needs two directories, but " + top + " is none");
-      for (const std::string& path : module_directories(top)) {
-        if (!terraform_files(path, false).empty())
-          names.insert(tfpp::PathText(tfpp::detail::filesystem_path(path).lexically_relative(
-              tfpp::detail::filesystem_path(top))));
+      for (const std::string& file : terraform_files(top, /*recursive=*/true)) {
+        const tfpp::detail::FileName name(file);
+        if (name.is_configuration() || tfpp::detail::holds_values(name.kind))
+          names.insert(tfpp::PathText(
+              filesystem_path(file).parent_path().lexically_relative(filesystem_path(top))));
       }
     }
     if (names.empty()) throw CommandError(no_module_text(after));
@@ -263,6 +279,7 @@ class TreeComparison {
     }
     // The root's list has the paths of all modules below it, as Terraform resolves them.
     if (is_called) return;
+    if (before.is_directory && after.is_directory) add_lock_file(old_path, new_path, name);
     for (const ComparedSide* one : {&before, &after})
       for (const NeededPath& needed : one->needed) add_needed(needed, *one, before, after, name);
   }
@@ -282,8 +299,22 @@ class TreeComparison {
       return;
     }
     add_file_report(report_, name, std::move(changes));
-    for (std::size_t i = first; i < report_.size(); ++i)
+    for (std::size_t i = first; i < report_.size(); ++i) {
       report_[i].heading = "~ directory " + tfpp::detail::text::printable(name) + '\n';
+      report_[i].is_directory = true;
+    }
+  }
+
+  /// A converted or generated directory has none, so only two lock files are compared.
+  void add_lock_file(const std::string& before, const std::string& after,
+                     const std::string& folder) {
+    const std::string name = ".terraform.lock.hcl";
+    const std::string old_file = path_below(before, name);
+    const std::string new_file = path_below(after, name);
+    if (is_regular_file(old_file) && is_regular_file(new_file) &&
+        read_text(old_file) != read_text(new_file) && files_.insert(identity_of(new_file)).second)
+      report_.push_back(
+          {.text = "~ file " + tfpp::detail::text::printable(name_in(folder, name)) + '\n'});
   }
 
   void add_needed(const NeededPath& needed, const ComparedSide& owner, const ComparedSide& before,
@@ -293,25 +324,32 @@ class TreeComparison {
     const std::string new_path = tfpp::detail::ModuleFolders::path_of(after.directory, relative);
     // What both sides share cannot differ.
     if (identity_of(old_path) == identity_of(new_path) ||
-        !needed_.emplace(identity_of(new_path), needed.pattern).second)
+        !needed_.emplace(identity_of(new_path), needed.pattern, needed.is_listed).second)
       return;
     // A path is the value of an argument.
     const std::string place = "named in " + needed.place;
     const std::string name = options_.only_addresses ? place : name_in(folder, relative);
     if (needed.is_module && needed.pattern.empty())
       return add(old_path, new_path, name, /*is_called=*/true);
-    const bool is_unknown = needed.is_unknown(owner.directory);
+    if (needed.pattern.empty() && (reads_files(old_path) || reads_files(new_path)))
+      add_needed({filesystem_path(owner.directory), false, needed.place, "*"}, owner, before, after,
+                 folder);
+    const bool is_unknown = needed.is_unknown(owner.directory) && !needed.is_listed;
     if (is_unknown) {
-      print_line(std::cerr,
-                 "note: the path in " + needed.place +
-                     " is computed, so all files that both directories have were compared");
+      print_line(std::cerr, "note: the path in " + needed.place +
+                                " is computed, so all files that both directories have were "
+                                "compared, but none outside them");
     }
     for (const auto& [file, sign] :
          differing_files(needed, filesystem_path(old_path), filesystem_path(new_path))) {
       const std::string path = file.empty() ? new_path : path_below(new_path, file);
       // A pattern may also match the files that are compared by their meaning.
-      const bool is_compared = !needed.is_module && !needed.pattern.empty() &&
-                               tfpp::detail::FileName(file).suffixes != nullptr;
+      const tfpp::detail::FileName known(file);
+      const bool is_beside =
+          relative == "." && (file.find('/') == std::string::npos || file.starts_with("tests/"));
+      const bool is_compared =
+          !needed.is_module && !needed.pattern.empty() &&
+          (known.is_configuration() || (known.suffixes != nullptr && is_beside));
       if (is_compared || (is_unknown && sign != '~') || !files_.insert(identity_of(path)).second)
         continue;
       const std::string shown =
@@ -325,7 +363,7 @@ class TreeComparison {
   Report report_{};
   /// The pairs of modules, and the needed paths with their patterns, that have been compared.
   std::set<std::string> seen_{};
-  std::set<std::pair<std::string, std::string>> needed_{};
+  std::set<std::tuple<std::string, std::string, bool>> needed_{};
   /// The other files that the report lists.
   std::set<std::string> files_{};
 };

@@ -62,7 +62,7 @@ class PathSearch {
   }
 
  private:
-  enum class Use : std::uint8_t { call, read, mention, write };
+  enum class Use : std::uint8_t { call, read, list, mention, write };
 
   /// In a pattern, these stand for `path.module`, and for `path.root` or `path.cwd`.
   static constexpr char module_mark = '\1';
@@ -122,7 +122,7 @@ class PathSearch {
         add(wildcard == std::string::npos
                 ? tfpp::detail::joined({path, "/", names})
                 : tfpp::detail::joined({path, "/", names.substr(0, wildcard), "*", end}),
-            Use::read);
+            Use::list);
       }
     }
   }
@@ -190,12 +190,14 @@ class PathSearch {
     NeededPath needed{
         tfpp::detail::filesystem_path(ModuleFolders::path_of(start, "./" + text.substr(0, known))),
         use == Use::call, "", text.substr(known), use == Use::write};
+    needed.is_listed = use == Use::list;
     if (!needed.path.has_filename()) needed.path = needed.path.parent_path();
     if ((use == Use::mention || use == Use::write) &&
         (text.find_first_not_of("./*") == std::string::npos || !is_present(needed)))
       return;
     // What is no path of a file may be a secret, such as a key that was passed instead of its path.
-    if (use == Use::read && text != "*" && may_be_secret(text) && !is_present(needed))
+    if ((use == Use::read || use == Use::list) && text != "*" && may_be_secret(text) &&
+        !is_present(needed))
       return add("*", use);
     if (!seen_.emplace(needed.path, needed.pattern, use == Use::mention ? Use::read : use).second)
       return;

@@ -25,6 +25,8 @@ struct NeededPath {
   bool is_written = false;
   /// Whether it is in the folder of the called module that names it.
   bool is_in_called_module = false;
+  /// Whether `fileset` lists it, so that a file counts by being there.
+  bool is_listed = false;
 
   /// Returns `path` as seen from a module's directory.
   [[nodiscard]] std::filesystem::path relative_to(const std::string& directory) const;

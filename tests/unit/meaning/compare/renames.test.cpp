@@ -148,6 +148,14 @@ BOOST_AUTO_TEST_CASE(a_moved_block_does_not_keep_a_key_that_is_gone) {
   BOOST_TEST(has(found, "destroys any instance whose key is gone"), found);
 }
 
+BOOST_AUTO_TEST_CASE(a_move_to_a_key_that_may_not_exist_says_so) {
+  for (const auto& [keys, to] :
+       {std::pair("count = 1", "t.b[3]"), std::pair("for_each = { x = 1 }", R"(t.b["y"])")})
+    BOOST_TEST(
+        has(report(resource("t a"), resource("t b", keys) + moved("t.a", to)), "whose key is gone"),
+        keys);
+}
+
 BOOST_AUTO_TEST_CASE(a_move_of_an_earlier_refactoring_hides_no_warning) {
   const std::string of_module = moved("module.a.x.z", "x.z");
   BOOST_TEST(has(report("module a { source = \"./m\" }\n" + of_module,
@@ -165,6 +173,14 @@ BOOST_AUTO_TEST_CASE(a_reference_with_the_word_resource_follows_a_rename) {
            ".id }\n";
   };
   BOOST_TEST(has(report(file("a"), file("b")), "+ output.bb (renamed from output.aa)\n"));
+}
+
+BOOST_AUTO_TEST_CASE(a_kept_object_shows_its_reference_to_a_replaced_one) {
+  const std::string before = resource("t a") + resource("u r1", "trigger = t.a.id");
+  const std::string after =
+      resource("t b") + resource("u r2", "trigger = t.b.id") + moved("u.r1", "u.r2");
+  BOOST_TEST(has(report(before, after), "trigger: t.a.id -> t.b.id"), report(before, after));
+  BOOST_TEST(!has(report(before, after + moved("t.a", "t.b")), "trigger"));
 }
 
 BOOST_AUTO_TEST_CASE(a_renamed_scope_is_recognized_at_any_size) {

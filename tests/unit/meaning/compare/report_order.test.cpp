@@ -154,6 +154,36 @@ BOOST_AUTO_TEST_CASE(a_change_of_another_element_is_not_shared) {
   BOOST_TEST(diff(version("false"), version("true")).text().find("SKIP_AUTH") != std::string::npos);
 }
 
+BOOST_AUTO_TEST_CASE(one_other_element_stands_out_although_none_is_usual) {
+  using Elements = Value (*)(int block, bool is_new);
+  const Elements by_name = [](int i, bool is_new) -> Value {
+    List<> all;
+    for (int before = 0; before < i % 3; ++before) all.add({{"other", before}});
+    return all.add({{"name", i == 19 ? "SKIP" : i % 2 == 0 ? "A" : "B"}, {"on", is_new}});
+  };
+  const Elements by_index = [](int i, bool is_new) -> Value {
+    const auto stage = [&](bool changes) {
+      return std::string(is_new && changes ? "staging" : "prod");
+    };
+    return List<>()
+        .add({{"name", "Q" + std::to_string(i)}, {"v", stage(i != 19) + "-q" + std::to_string(i)}})
+        .add({{"name", "DB"}, {"v", stage(i == 19) + "-db"}});
+  };
+  const Elements by_contents = [](int i, bool is_new) -> Value {
+    return List<>().add({{"port", i == 19 ? 22 : 443}, {"open", is_new}});
+  };
+  for (const Elements elements : {by_name, by_index, by_contents}) {
+    const auto version = [&](bool is_new) {
+      Document out;
+      for (int i = 0; i < 20; ++i)
+        out.add(Resource("t", "r" + std::to_string(i)).set("all", elements(i, is_new)));
+      return out;
+    };
+    const std::string text = diff(version(false), version(true)).text();
+    BOOST_TEST(text.find("t.r19") < text.find("t.r0"), text);
+  }
+}
+
 BOOST_AUTO_TEST_CASE(a_shared_change_alters_no_key) {
   const auto version = [](int value) {
     Document out;

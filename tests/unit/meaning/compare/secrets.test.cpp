@@ -64,9 +64,9 @@ BOOST_AUTO_TEST_CASE(a_literal_beside_a_reference_to_a_secret_is_shown) {
             "resource t r {\nfor_each = var.d\nv = sensitive(each.value.a)\n}"));
 }
 
-BOOST_AUTO_TEST_CASE(a_comment_is_hidden_only_in_the_blocks_around_a_secret) {
+BOOST_AUTO_TEST_CASE(a_comment_is_hidden_anywhere_in_a_block_with_a_secret) {
   BOOST_TEST(!shows("resource t r {\n# Was ~.\nuser { token = \"x\" }\n}"));
-  BOOST_TEST(shows("resource t r {\ntoken = \"x\"\nrule {\n# Rule ~.\nn = 1\n}\n}"));
+  BOOST_TEST(!shows("resource t r {\ntoken = \"x\"\nrule {\n# Rule ~.\nn = 1\n}\n}"));
 }
 
 /// Returns a resource whose argument is a heredoc.
@@ -187,6 +187,26 @@ BOOST_AUTO_TEST_CASE(the_comments_of_a_block_that_reads_a_secret_are_hidden) {
   BOOST_TEST(!shows("variable p { sensitive = true }\nresource t r {\n# it is ~\nv = var.p\n}"));
   BOOST_TEST(!shows("resource t r {\n# the password is ~\nv = 1\n}"));
   BOOST_TEST(shows("variable p {}\nresource t r {\n# it is ~\nv = var.p\n}"));
+}
+
+BOOST_AUTO_TEST_CASE(a_number_or_a_dot_after_the_word_for_a_credential_counts) {
+  for (const std::string name : {"DB_PASSWORD2", "db.password.prod", "API_KEY_BACKEND"})
+    BOOST_TEST(!shows("resource t r { v = { \"" + name + R"(" = "~" } })"), name);
+}
+
+BOOST_AUTO_TEST_CASE(what_a_reference_to_a_secret_replaces_is_hidden) {
+  const auto report = [](const std::string& before, const std::string& after) {
+    const std::string pin = "variable pin { sensitive = true }\n";
+    return diff(*load(pin + before, {.name = "a.tf"}), *load(pin + after, {.name = "a.tf"})).text();
+  };
+  const std::string local = report("locals { q = \"quince\" }\nresource t r { seed = local.q }",
+                                   "resource t r { seed = var.pin }");
+  BOOST_TEST(local.find("quince") == std::string::npos, local);
+  const std::string script =
+      report("resource t r {\nv = <<E\nlogin quince\nkept\nufw enable\nend\nE\n}",
+             "resource t r {\nv = <<E\nlogin ${var.pin}\nkept\nend\nE\n}");
+  BOOST_TEST(script.find("quince") == std::string::npos, script);
+  BOOST_TEST(script.find("- line 3: (sensitive value)") != std::string::npos, script);
 }
 
 BOOST_AUTO_TEST_CASE(a_secret_shows_only_its_name_policy_tags_and_references) {

@@ -54,10 +54,10 @@ inline constexpr std::string_view harmless_names =
 
 /// After the word for a credential, these make a name point to the secret or describe it.
 inline constexpr std::string_view describing_words =
-    "age arn arns audience auth authentication backend bits config configuration count dir "
+    "age arn arns audience authentication bits config configuration count dir "
     "duration enabled endpoint expiration expiry file files format id ids interval issuer length "
     "lifetime location manager method mode name names namespace options path paths period "
-    "permissions policies policy prefix prevention project provider ref required rotation scanning "
+    "permissions policies policy prefix prevention provider ref required rotation scanning "
     "scope scopes size source spec status store timeout ttl type uri url validation validity "
     "version volumes";
 
@@ -91,7 +91,8 @@ inline bool describes_credential(std::string_view rest) {
 /// Returns whether `letters` end with the word for a credential, or are a misspelling of one.
 inline bool ends_like_credential(std::string_view letters, CredentialScope scope) {
   constexpr std::size_t shortest_misspelled = 5;
-  const std::string_view singular = letters.substr(0, letters.size() - letters.ends_with('s'));
+  const std::string_view singular =
+      letters.substr(0, letters.find_last_not_of("0123456789.") + 1 - letters.ends_with('s'));
   for (const auto& [ending, needed] : credential_names) {
     if (needed > scope) continue;
     const bool may_be_slip = ending.size() >= shortest_misspelled &&
@@ -115,7 +116,8 @@ inline bool names_credential(std::string_view name,
   for (std::size_t at = name.size(), end = letters.size(); at-- > 1;) {
     const bool is_separator = name[at] == '_' || name[at] == '-' || name[at] == ' ';
     end -= is_separator ? 0 : 1;
-    const bool starts_word = name[at] >= 'A' && name[at] <= 'Z' && name[at - 1] >= 'a';
+    const bool starts_word =
+        name[at] == '.' || (name[at] >= 'A' && name[at] <= 'Z' && name[at - 1] >= 'a');
     if ((is_separator || starts_word) &&
         ends_like_credential(std::string_view(letters).substr(0, end), CredentialScope::anywhere))
       return !describes_credential(name.substr(at));

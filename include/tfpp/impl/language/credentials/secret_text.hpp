@@ -153,7 +153,8 @@ inline bool is_encoded_secret(std::string_view text,
 /// `ephemeral`, the name of a credential, or a password.
 inline bool mentions_secret(std::string_view source) {
   const auto is_sign = [](std::string_view name) {
-    return misspells(name, "sensitive") || name == "ephemeral" || names_credential(name);
+    return misspells(name, "sensitive") || name == "ephemeral" || name == "SecureString" ||
+           names_credential(name);
   };
   // JSON may escape the slashes of a URL.
   return has_name(source, is_sign) || has_password(source) ||

@@ -7,6 +7,7 @@
 #include <tfpp/impl/meaning/compare/report/module_report.hpp>
 #include <tfpp/impl/meaning/compare/report/report_layout.hpp>
 #include <tfpp/impl/meaning/compare/secret_changes.hpp>
+#include <tfpp/impl/meaning/compare/secret_reads.hpp>
 #include <tfpp/impl/meaning/secrets/compared_secrets.hpp>
 
 #include <memory>
@@ -36,6 +37,10 @@ TFPP_INLINE ReportedChanges screened_changes(const ComparedFiles& compared,
   ComparedSecrets secrets;
   for (const ComparedFile& file : compared.files) secrets.add(*file.before, *file.after);
   SecretNodes secret = secrets.nodes(index);
+  for (const ComparedFile& file : compared.files) {
+    hide_replaced_locals(*file.before, *file.after, secret);
+    hide_replaced_locals(*file.after, *file.before, secret);
+  }
   std::vector<Change> changes;
   for (const ComparedFile& file : compared.files) {
     for (Change& one : recorded_changes(*file.before, *file.after, options.with_comments, secret))

@@ -27,7 +27,7 @@ class SecretComments {
     std::string text{};
     /// Is secret if the text looks like a secret.
     Part part = 0;
-    /// The innermost block around it. It may be null.
+    /// The top-level block around it. It may be null.
     NodeRef owner{};
     /// Is computed from all values of that block or file.
     Part values = 0;

@@ -101,7 +101,9 @@ class SecretWalk {
       context_.guessed_names = usually_sensitive_names(block);
       stores_secret_ = may_store_secret(block) &&
                        (sources.keeps_guesses || schemas == nullptr || !schemas->has_schema(block));
+      around_ = {.block = block_, .stores_secret = stores_secret_};
       add_block(block);
+      add_comments(std::exchange(comments_, {}), around_);
       // A declaration that has not loaded whole may have lost its flag.
       if (block.row() == grammar::variable_block && !source.has_errors)
         declared_.insert(block.address());
@@ -178,6 +180,7 @@ class SecretWalk {
     context_ = {.is_secret_template = is_secret_template,
                 .selectors = traces_ != nullptr ? &selectors_ : nullptr};
     sensitive_.clear();
+    comments_.clear();
     stores_secret_ = false;
   }
 
@@ -283,9 +286,7 @@ class SecretWalk {
   Part add_body(const BlockView& body, std::string_view iterator,
                 std::optional<Part> declared = std::nullopt) {
     const Part part = graph_.add();
-    SecretComments::Body around{.block = node_of(body), .stores_secret = stores_secret_};
-    around.values.push_back(declared.value_or(part));
-    std::vector<NodeRef> comments = std::exchange(comments_in_values_, {});
+    around_.values.push_back(declared.value_or(part));
     const bool repeats =
         body.get("for_each").exists() && grammar::find_argument(body.row(), "for_each") != nullptr;
     if (repeats) bind(iterator, body.get("for_each"));
@@ -303,7 +304,7 @@ class SecretWalk {
         return is_input ? add_input(argument, is_local_call)
                         : add_value(argument.name, argument.value);
       });
-      around.values.push_back(value);
+      around_.values.push_back(value);
       if (is_input) continue;
       expressions_.add_member(part, argument.name, value, holder, context_);
       if (body.row() == grammar::locals_block) define(joined({"local.", argument.name}), value);
@@ -323,10 +324,7 @@ class SecretWalk {
       if (names_credential(type)) graph_.guess(expressions_.wrap(Role::source, own, {"value"}));
       if (names_credential_block(type, context_.scope)) expressions_.mark(own, context_);
     }
-    // Those of the outer block are waiting in `comments`.
-    comments.swap(comments_in_values_);
-    for (const CommentRef comment : node_of(body).items().comments()) comments.push_back(comment);
-    add_comments(comments, around);
+    for (const CommentRef comment : node_of(body).items().comments()) comments_.push_back(comment);
     if (repeats) context_.names.pop_back();
     return part;
   }
@@ -377,7 +375,7 @@ class SecretWalk {
         name, is_credential_pair([&](std::string_view label) { return value[label]; }),
         text_of(value["kind"]) == "Secret"};
     for (const ObjectMember& member : value.members()) {
-      if (member.name == comment_property) comments_in_values_.push_back(node_of(member.value));
+      if (member.name == comment_property) comments_.push_back(node_of(member.value));
       if (repeats && member.name == "for_each") continue;
       expressions_.add_member(part, member.key.is_expr() ? SecretGraph::any_key : member.name,
                               add_value(member.name, member.value), holder, context_);
@@ -443,8 +441,9 @@ class SecretWalk {
   Candidates candidates_{};
   BlockRef block_{};
   SecretExpressions::Context context_{};
-  /// The `"//"` members in the values of the innermost block.
-  std::vector<NodeRef> comments_in_values_{};
+  /// Its comments at any depth, also the `"//"` members in its values.
+  std::vector<NodeRef> comments_{};
+  SecretComments::Body around_{};
   /// The values of the block that its schema or its module calls sensitive.
   std::set<NodeRef> sensitive_{};
   /// Whether the block's type suggests a secret, and what the current item may hold of that.

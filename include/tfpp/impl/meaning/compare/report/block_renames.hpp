@@ -11,6 +11,7 @@
 
 #include <cstddef>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -66,6 +67,24 @@ class BlockRenames {
           if (blocks_[a].file != blocks_[b].file) return blocks_[a].file < blocks_[b].file;
           return blocks_[a].node < blocks_[b].node;
         });
+    for (const auto& [address, index] : removed_) {
+      const BlockRef block = blocks_[index].node.as_block();
+      if (blocks_[index].partner == none || !block || block.row() != grammar::resource_block)
+        continue;
+      const Block& partner = blocks_[blocks_[index].partner];
+      const bool is_kept = partner.address == address ||
+                           moves.fate_of(address, block, partner.address,
+                                         partner.node.as_block()) >= StatedMoves::Move::in_parts;
+      if (!is_kept) replaced_.insert(index);
+    }
+  }
+
+  /// Says whose old expressions `with_new_addresses` gets next. If that block's object is kept, a
+  /// reference to one that is replaced counts as changed, because it may replace this one too.
+  void compare_next(const Block& old) {
+    const BlockRef block = old.node.as_block();
+    follows_replaced_ = !block || block.row() != grammar::resource_block ||
+                        replaced_.contains(index_in(removed_, old.address));
   }
 
   [[nodiscard]] const Block& operator[](std::size_t index) const noexcept { return blocks_[index]; }
@@ -90,7 +109,7 @@ class BlockRenames {
           address_at(source.substr(begin)).index == none)
         begin += optional_start.size();
       const auto [index, size] = address_at(source.substr(begin));
-      if (index == none) return;
+      if (index == none || (!follows_replaced_ && replaced_.contains(index))) return;
       (out += source.substr(copied, begin - copied)) += blocks_[blocks_[index].partner].address;
       copied = begin + size;
     });
@@ -176,6 +195,9 @@ class BlockRenames {
   std::vector<Block> blocks_{};
   std::map<std::string, std::size_t> removed_{};
   std::map<std::string, std::size_t> added_{};
+  /// The renamed resources whose objects no move keeps.
+  std::set<std::size_t> replaced_{};
+  bool follows_replaced_ = true;
 };
 
 }  // namespace tfpp::detail

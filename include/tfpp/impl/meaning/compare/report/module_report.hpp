@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/meaning/compare/compared_files.hpp>
 #include <tfpp/impl/meaning/compare/document_comparison.hpp>
 #include <tfpp/impl/meaning/compare/report/block_renames.hpp>
@@ -133,6 +134,7 @@ class ModuleReport {
   std::vector<ReportItem> differences(const BlockRenames::Block& before,
                                       const BlockRenames::Block& after) {
     FilteredValues::hide_copies_within({before.node, after.node}, secret_);
+    renames_.compare_next(before);
     ReportWriter writer(secret_, options_.with_comments, renames_);
     DocumentComparison<ChangeListener> comparison(options_.with_comments, writer);
     if (after.node.as_block()) {
@@ -214,13 +216,17 @@ class ModuleReport {
   static void add_locations(std::vector<ReportSection>& sections, const Document& after) {
     std::map<std::string, std::size_t> indexes;
     PlainArray<std::source_location> locations;
+    PlainArray<BlockRef> blocks;
+    BlockRef block;
     const auto remember = [&](const std::string& address, const std::source_location& where) {
       if (!is_known(where) || indexes.contains(address)) return;
       indexes[address] = locations.size();
       locations.push_back(where);
+      blocks.push_back(block);
     };
     for (const BlockView& view : after.blocks()) {
-      remember(view.address(), node_of(view).where());
+      block = node_of(view);
+      remember(view.address(), block.where());
       if (view.row() != grammar::locals_block) continue;
       for (const ArgumentRef local : node_of(view).items().arguments()) {
         remember(BlockAddress::of_local(local.name()).text(),
@@ -229,7 +235,8 @@ class ModuleReport {
     }
     for (ReportSection& section : sections) {
       if (section.kind != Kind::removed && indexes.contains(section.address))
-        section.location = to_text(locations[indexes[section.address]]);
+        section.location = to_text(locations[indexes[section.address]]) +
+                           from_settings(blocks[indexes[section.address]]);
     }
   }
 

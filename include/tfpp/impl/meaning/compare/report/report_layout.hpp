@@ -27,6 +27,7 @@ class ReportLayout {
   static std::string text_of(const Report& report) {
     ReportLayout layout(report);
     layout.sort_own_changes();
+    for (auto& [rank, passages] : layout.passages_) layout.join_directories(passages);
     layout.print({Rank::rare, Rank::other_file, Rank::removed});
     layout.print_shared_changes(/*with_additions=*/false);
     layout.print({Rank::rare_addition, Rank::common});
@@ -58,6 +59,8 @@ class ReportLayout {
   struct Passage {
     std::size_t file = 0;
     std::string lines{};
+    /// If several directories have these lines, the heading that names them all.
+    std::string heading{};
   };
 
   explicit ReportLayout(const Report& report) : report_(report), shared_(report) {}
@@ -168,16 +171,42 @@ class ReportLayout {
       passages_.erase(Rank::only_shared);
   }
 
+  /// Keeps one of the passages that several directories have, and puts it after the others.
+  void join_directories(std::vector<Passage>& passages) const {
+    std::map<std::string, std::vector<std::string>> directories;
+    const auto may_join = [&](const Passage& one) {
+      return report_[one.file].is_directory && !one.lines.empty();
+    };
+    for (const Passage& one : passages) {
+      if (!may_join(one)) continue;
+      std::vector<std::string>& names = directories[one.lines];
+      if (names.empty() || names.back() != report_[one.file].name)
+        names.push_back(report_[one.file].name);
+    }
+    std::multimap<std::string, Passage> common;
+    for (Passage& one : std::exchange(passages, {})) {
+      if (!may_join(one) || directories[one.lines].size() == 1) {
+        passages.push_back(std::move(one));
+      } else if (std::vector<std::string> names = std::exchange(directories[one.lines], {});
+                 !names.empty()) {
+        names[0].insert(0, "~ directories ");
+        one.heading = wrapped(names, 0);
+        common.emplace(one.heading, one);
+      }
+    }
+    for (auto& [heading, one] : common) passages.push_back(std::move(one));
+  }
+
   void print(std::initializer_list<Rank> ranks) {
     for (const Rank rank : ranks) {
-      for (const auto& [file, lines] : passages_[rank]) {
-        const std::string& heading = report_[file].heading;
+      for (const auto& [file, lines, of_several] : passages_[rank]) {
+        const std::string& heading = of_several.empty() ? report_[file].heading : of_several;
         if (rank == Rank::only_shared) {
           if (!heading.empty())
             out_ += joined({text::without_newline(heading), " (only shared changes)\n"});
           continue;
         }
-        if (std::exchange(last_file_, file) != file) out_ += heading;
+        if (std::exchange(last_heading_, heading) != heading) out_ += heading;
         out_ += lines;
       }
     }
@@ -188,7 +217,7 @@ class ReportLayout {
   void print_addresses(const std::vector<std::size_t>& blocks, std::size_t indentation,
                        const std::set<std::size_t>& renamed = {}) {
     constexpr std::size_t most_lines = 5;
-    last_file_ = report_.size();
+    last_heading_.clear();
     const std::string lines = address_list(blocks, indentation, renamed);
     if (text::lines_of(lines).size() <= most_lines) {
       out_ += lines;
@@ -395,8 +424,8 @@ class ReportLayout {
   SharedChanges shared_;
   std::set<std::string> named_locations_{};
   std::map<Rank, std::vector<Passage>> passages_{};
-  /// The file under whose heading the last line stands.
-  std::size_t last_file_ = report_.size();
+  /// The heading under which the last line stands.
+  std::string last_heading_{};
   /// The name of each long list of addresses, and their lines.
   std::map<std::string, std::string> list_names_{};
   std::string long_lists_{};

@@ -8,6 +8,7 @@
 #include <tfpp/impl/meaning/compare/report/reported_value.hpp>
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -131,6 +132,12 @@ class ReportText {
   /// Adds a note to the item at `index`, if there is such an item.
   void add_note(std::size_t index, std::string_view note) {
     if (!note.empty() && index < items_.size()) items_[index].notes.emplace_back(note);
+  }
+
+  /// Says which element the items from `index` on are in, unless an inner one has said so.
+  void set_element(std::size_t index, std::uint64_t hash) {
+    for (; index < items_.size(); ++index)
+      if (items_[index].element_hash == 0) items_[index].element_hash = hash;
   }
 
   /// Puts a note in parentheses at the end of the first line, or else below it.

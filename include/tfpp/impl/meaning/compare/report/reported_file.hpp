@@ -23,6 +23,8 @@ struct ReportItem {
   std::string before{};
   std::string after{};
   bool is_heading = false;
+  /// The hash of the innermost element of a list that it is in, or 0.
+  std::uint64_t element_hash = 0;
 };
 
 /// Returns whether an item is indented below a heading.
@@ -42,7 +44,7 @@ struct ReportSection {
     removed,    ///< A `removed` block takes it out of the state.
     in_parts,
     whole,
-    other_keys,  ///< The whole block moves, but its `count` or `for_each` changes.
+    other_keys,  ///< The whole block moves, but a key may be gone.
   };
 
   /// It is empty for the values and comments of the file itself.
@@ -87,6 +89,8 @@ struct ReportedFile {
   std::string text{};
   /// The values that the sections hide. It may be null.
   std::shared_ptr<const SecretFilter> hidden{};
+  /// Whether it stands for all files of a module, as one of several.
+  bool is_directory = false;
 };
 
 /// What a report says, before the changes that many blocks share are combined.

@@ -285,14 +285,18 @@ class SharedChanges {
   void find_equal(bool with_indexes, std::vector<EqualEntries>& found) {
     for (const auto& [lines, all] : by_lines(with_indexes)) {
       for (auto& [element, entries] :
-           by_usual(all, [](const Entry& entry) { return entry.element; }))
+           by_usual(all, [](const Entry& entry) { return entry.element; })) {
+        // An element without a name is known by its contents.
+        if (entries_[entries[0]].element.empty())
+          entries = std::move(with_exceptions(entries, contents_of)[""]);
         if (share(entries))
           found.push_back({std::move(entries), with_indexes, with_indexes ? "" : element});
+      }
     }
   }
 
   /// Splits entries by a trait, if one value of it is usual. A few blocks with another value are
-  /// then exceptions. Otherwise each block has its own value, and all entries have the empty one.
+  /// then exceptions. Otherwise it does what `with_exceptions` does.
   [[nodiscard]] std::map<std::string, Entries> by_usual(
       const Entries& entries, FunctionRef<std::string(const Entry&)> trait) const {
     std::map<std::string, Entries> all;
@@ -300,8 +304,29 @@ class SharedChanges {
     const std::size_t count = blocks_of(entries).size();
     for (const auto& [value, own] : all)
       if (2 * blocks_of(own).size() > count) return all;
+    return with_exceptions(entries, trait);
+  }
+
+  /// Puts the entries under the empty value, except for a few whose value of a trait is rare where
+  /// the others repeat theirs.
+  [[nodiscard]] std::map<std::string, Entries> with_exceptions(
+      const Entries& entries, FunctionRef<std::string(const Entry&)> trait) const {
+    constexpr std::size_t most_of_rare_value = 2;
+    std::map<std::string, std::size_t> counts;
+    for (const std::size_t index : entries) ++counts[trait(entries_[index])];
+    std::map<std::string, Entries> out;
+    for (const std::size_t index : entries) {
+      const std::string value = trait(entries_[index]);
+      out[counts[value] <= most_of_rare_value ? value : ""].push_back(index);
+    }
+    const std::size_t rare = entries.size() - out[""].size();
+    if (rare < least_blocks && 4 * rare <= entries.size()) return out;
     return {{"", entries}};
   }
+
+  static constexpr auto contents_of = [](const Entry& entry) -> std::string {
+    return entry.item == nullptr ? "" : std::to_string(entry.item->element_hash);
+  };
 
   /// @param may_be_whole Whether replacing the whole text counts.
   [[nodiscard]] std::vector<TextReplacement> replacements_of(const Entry& entry,
@@ -414,13 +439,17 @@ class SharedChanges {
     const auto identity = [&](const Entry& entry) {
       return entry.element.empty() ? exact_path(entry) : entry.element;
     };
-    for (const auto& [usual, entries] : by_usual(all, identity)) {
+    std::map<std::string, Entries> groups = by_usual(all, identity);
+    // Each block may have its own element, and most of them at one index.
+    const bool has_no_usual = groups.size() == 1 && groups.contains("");
+    if (has_no_usual) groups = with_exceptions(all, exact_path);
+    for (const auto& [usual, entries] : groups) {
       const Entry& first = entries_[entries.front()];
       bool has_one_index = true;
       for (const std::size_t index : entries)
         has_one_index = has_one_index && exact_path(entries_[index]) == exact_path(first);
-      const std::string name =
-          with_element(whole_path_of(first, has_one_index), usual.empty() ? "" : first.element);
+      const std::string name = with_element(whole_path_of(first, has_one_index),
+                                            usual.empty() || has_no_usual ? "" : first.element);
       const bool is_rare = blocks_of(entries).size() <= most_with_values;
       const std::set<std::size_t> extra = with_extra_changes(entries);
       for (const std::size_t index : entries) {

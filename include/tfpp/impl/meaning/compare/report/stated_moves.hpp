@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <cstdlib>
 #include <map>
 #include <optional>
 #include <set>
@@ -64,7 +65,9 @@ class StatedMoves {
     };
     // No statement names these keys, so only the moves of the whole block apply to them.
     if (arrives(old_keys == Keys::none ? "" : old_keys == Keys::numbers ? "[]" : "[\""))
-      return Move::whole;
+      return old_keys != Keys::none || has_key(after, destination_of({from}).key)
+                 ? Move::whole
+                 : Move::other_keys;
     std::vector<std::string> path = path_from(from, /*with_parts=*/true);
     const bool has_move = std::ranges::count(path, to) != 0;
     if (!has_move) return removed_.contains(from) ? removed_.at(from) : Move::missing;
@@ -113,6 +116,17 @@ class StatedMoves {
     const BlockView view(block);
     if (view.get("count").exists()) return Keys::numbers;
     return view.get("for_each").exists() ? Keys::texts : Keys::none;
+  }
+
+  /// Returns whether the literal `count` or `for_each` of a block has a key such as `[0]`.
+  static bool has_key(BlockRef block, const std::string& key) {
+    if (key.empty()) return true;
+    const BlockView view(block);
+    const std::string inner = key.substr(1, key.size() - 2);
+    if (kind_of(key) == Keys::numbers)
+      return std::strtod(inner.c_str(), nullptr) < view.get("count").try_as<double>().value_or(0);
+    const ValueReader each = view.get("for_each");
+    return each.is_object() && each[inner.substr(1, inner.size() - 2)].exists();
   }
 
   static Keys kind_of(std::string_view key) noexcept {

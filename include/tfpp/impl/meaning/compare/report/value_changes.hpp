@@ -9,6 +9,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -131,8 +132,7 @@ class ValueChanges {
     if (are(Kind::list)) return compare_elements(place, before, after);
     if (is_one_of_several(before, after)) return compare_elements(place, in_list(before), after);
     if (is_one_of_several(after, before)) return compare_elements(place, before, in_list(after));
-    if (are(Kind::text) && (before.is_script() || after.is_script()) &&
-        before.secret_reads() == after.secret_reads())
+    if (are(Kind::text) && (before.is_script() || after.is_script()))
       return compare_scripts(place, before, after);
     const bool has_same_frame =
         before.kind == after.kind && before.text == after.text && before.expands == after.expands;
@@ -180,6 +180,16 @@ class ValueChanges {
     add_whole({place.indentation + 4, "+"}, after, most_lines_of_change);
   }
 
+  /// Returns `own` with `hidden_text` in place of each line that `other` lacks.
+  static std::string without_own_lines(std::string_view own, std::string_view other) {
+    const text::Lines others = text::lines_of(other);
+    const std::set<std::string_view> kept(others.begin(), others.end());
+    std::string out;
+    for (const std::string_view line : text::lines_of(own))
+      out += kept.contains(line) ? std::string(line) : joined({hidden_text, "\n"});
+    return out;
+  }
+
   void compare_scripts(const Place& place, const ReportedValue& before,
                        const ReportedValue& after) {
     std::pair texts(before.text, after.text);
@@ -193,6 +203,10 @@ class ValueChanges {
       if (!screened) return print_both(place, before, after);
       texts = std::move(*screened);
     }
+    if (may_spell_secret_of(before, after))
+      texts.first = without_own_lines(texts.first, texts.second);
+    if (may_spell_secret_of(after, before))
+      texts.second = without_own_lines(texts.second, texts.first);
     const Place inner = enter(place);
     print_line_changes(out_, inner.indentation, &inner.path, texts.first, texts.second);
   }
@@ -342,6 +356,7 @@ class ValueChanges {
     }
     compare(place, before, after);
     if (out_.size() == from) return;
+    if (after.kind == Kind::object) out_.set_element(from, after.hash);
     if (const std::string identity = identity_of(after); identity == identity_of(before))
       out_.add_note(from, identity);
   }
