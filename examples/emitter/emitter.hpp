@@ -33,7 +33,8 @@ struct Settings {
 };
 
 /// Returns what the settings do wrong, although their keys and types are right.
-inline tfpp::Diagnostics check_rules(const Settings& settings, const tfpp::LoadedValue& files) {
+inline tfpp::Diagnostics check_rules(const std::string& env, const Settings& settings,
+                                     const tfpp::LoadedValue& files) {
   std::map<std::string, bool> exists;
   for (const auto& [name, service] : settings.services) exists[name] = service.has_value();
   tfpp::Diagnostics found;
@@ -43,7 +44,7 @@ inline tfpp::Diagnostics check_rules(const Settings& settings, const tfpp::Loade
       found.add(files.at("services", name, "replicas").error("a service needs a replica"));
     for (const std::string& other : service->needs)
       if (!exists[other])
-        found.add(files.at("services", name, "needs").error("there is no service " + other));
+        found.add(files.at("services", name, "needs").error(env + " has no service " + other));
   }
   return found;
 }
@@ -71,7 +72,7 @@ inline tfpp::Document blocks_of(const std::string& name, const Service& service,
 inline tfpp::Root environment(const std::string& env) {
   const auto files = tfpp::load_layers({"settings/base.yaml", "settings/" + env + ".yaml"});
   const auto settings = files.as<Settings>();
-  if (const tfpp::Diagnostics found = check_rules(settings, files); found.has_errors())
+  if (const tfpp::Diagnostics found = check_rules(env, settings, files); found.has_errors())
     throw tfpp::Error(found.text());
 
   tfpp::Root root(env);
@@ -85,5 +86,8 @@ inline tfpp::Root environment(const std::string& env) {
 }
 
 inline tfpp::Project infrastructure() {
-  return tfpp::Project().laid_over("out").add(environment("dev"), environment("prod"));
+  tfpp::Project project;
+  project.laid_over("out");
+  for (const char* env : {"dev", "prod"}) project.add(environment(env));
+  return project;
 }

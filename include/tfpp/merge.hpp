@@ -31,6 +31,10 @@ struct MergeConflict {
   /// The files that the two blocks were loaded from. Empty for a block that was built in C++.
   std::string existing_file{};
   std::string incoming_file{};
+  /// @private What the message says about the settings that the two were built from.
+  std::string existing_settings{};
+  /// @private
+  std::string incoming_settings{};
 
   /// Describes the conflict in one sentence.
   ///

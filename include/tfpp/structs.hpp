@@ -81,7 +81,7 @@ void emit_value(ValueSink& sink, const E& value) {
 template <std::same_as<ValueReader> Reader, class T>
 requires(detail::needs_struct_reader<T>()) T
     read_value(const Reader& value, std::type_identity<T> /*type*/) {
-  detail::StructReader reader(detail::place_of(value));
+  detail::StructReader reader(value);
   return detail::read_as<T>(reader, value);
 }
 

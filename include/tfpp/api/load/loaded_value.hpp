@@ -84,10 +84,10 @@ class LoadedValue {
     return detail::read_data_as<T>(layers_.data(), layers_.size(), options);
   }
 
-  /// Returns the `SettingPlace` of an entry: its files and lines. Each of the `steps` is a key, an
-  /// index, or a path such as `teams[1].port`. For an entry that no file has, such as a member with
-  /// a default, the lines are those of the nearest entry around it. It needs `tfpp/structs.hpp`.
-  /// The first call takes linear time, and later ones logarithmic time.
+  /// Returns the `SettingPlace` of an entry: its files and lines. Each of the `steps` is a key or
+  /// an index. The first may be a path such as `teams[1].port`. For an entry that no file has, such
+  /// as a member with a default, the lines are those of the nearest entry around it. It needs
+  /// `tfpp/structs.hpp`. The first call takes linear time, and later ones logarithmic time.
   ///
   ///     files.at("services", name, "port").lines[0].start.line
   ///

@@ -77,6 +77,17 @@ struct Network {
   Cidr range;
 };
 
+struct Port {
+  int number = 0;
+};
+inline Port read_value(const ValueReader& value, std::type_identity<Port> /*type*/) {
+  return {value.is_object() ? value.as<Retry>().max_delay : value.as<int>()};
+}
+
+struct Listener {
+  Port port;
+};
+
 BOOST_AUTO_TEST_SUITE(settings_layers)
 
 BOOST_AUTO_TEST_CASE(objects_merge_deeply_and_anything_else_is_replaced) {
@@ -125,6 +136,26 @@ BOOST_AUTO_TEST_CASE(a_key_without_a_value_neither_erases_nor_drops_an_object,
   BOOST_TEST(read("db: {count: 3}", "db: {}").at("db").value_or(Retry()).count == 3);
 }
 
+BOOST_AUTO_TEST_CASE(a_slip_in_a_later_layer_loses_nothing, *tfpp_test::needs_linked_libraries()) {
+  using Services = std::map<std::string, std::optional<Service>>;
+  const auto fails = [](const char* first, const char* second, const char* message) {
+    return tfpp_test::rejects(
+        [&] {
+          return merged<Services>({{"1.yaml", first}, {"2.yaml", second}});
+        },
+        {message});
+  };
+  const char* const batch = "batch: {port: 1, zones: [1]}";
+  BOOST_TEST(fails(batch, "bacth: null",
+                   "2.yaml:1: bacth: no earlier file has this entry; did you mean \"batch\"?"));
+  BOOST_TEST(fails(batch, "bacth: {host: a}", "did you mean \"batch\"?"));
+  BOOST_TEST(fails(batch, "batch:\n  zones:", "2.yaml:2: batch.zones: the key has no value"));
+  BOOST_TEST(fails("batch: {}", "batch: {host: a}", "1.yaml:1: batch: the required"));
+  BOOST_TEST(
+      merged<Services>({{"1.yaml", batch}, {"2.yaml", "batch2: {port: 2}\nweb: null"}}).size() ==
+      3U);
+}
+
 BOOST_AUTO_TEST_CASE(a_hyphen_fills_a_member_in_any_layer_but_stays_in_a_map) {
   const auto queue = merged<Queue>(
       {{"1.json",
@@ -159,6 +190,24 @@ BOOST_AUTO_TEST_CASE(a_class_of_the_program_reads_itself_and_its_error_has_the_l
         return merged<Network>({{"1.json", "{\n\"range\": \"10\"}"}});
       },
       {"1.json:2: range: expected a prefix length"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_class_of_the_program_follows_the_rules_of_the_file) {
+  BOOST_TEST(merged<std::vector<Listener>>({{"1.csv", "port\n8080\n"}}).at(0).port.number == 8080);
+  BOOST_TEST(merged<Listener>({{"1.json", R"({"port": {"max-delay": 9}})"}}).port.number == 9);
+  BOOST_TEST(tfpp_test::rejects(
+      [] {
+        return merged<Listener>({{"1.json", "{\"port\": {\n\"cuont\": 9}}"}});
+      },
+      {"1.json:2: port.cuont: unknown key"}));
+}
+
+BOOST_AUTO_TEST_CASE(the_same_problem_of_two_members_takes_two_lines) {
+  BOOST_TEST(tfpp_test::rejects(
+      [] {
+        return merged<Retry>({{"1.json", "{\"count\": \"x\",\n\"max_delay\": \"x\"}"}});
+      },
+      {"1.json:1: count", "\n", "1.json:2: max_delay"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_list_of_pairs_keeps_the_order_of_the_layers) {

@@ -4,6 +4,7 @@
 #include "support/written.hpp"
 #include <tfpp/check.hpp>
 #include <tfpp/load.hpp>
+#include <tfpp/merge.hpp>
 #include <tfpp/plan.hpp>
 #include <tfpp/project.hpp>
 #include <tfpp/scope.hpp>
@@ -166,6 +167,18 @@ BOOST_AUTO_TEST_CASE(a_failed_test_names_the_entries_and_each_reason_once) {
     BOOST_TEST(count_of(verdict.message(), "found false") == 1U, verdict.message());
     BOOST_TEST(count_of(verdict.message(), " and 26 more") == 1U, verdict.message());
   }
+}
+
+BOOST_AUTO_TEST_CASE(a_merge_and_a_plan_of_a_module_name_the_entry) {
+  LocalModule module("modules/m");
+  module.add(Resource("terraform_data", "a"));
+  Root root("prod");
+  build_from(line(7), [&] { root.add(root.call("c", module)); });
+  Document twice = root.document();
+  BOOST_TEST(count_of(merge(twice, root.document()).at(0).message(), "from s.yaml:7") == 2U);
+  const Verdict verdict =
+      none(plan_offline(Project().add(module, root)), creates("terraform_data"));
+  BOOST_TEST(count_of(verdict.message(), "from s.yaml:7") == 1U, verdict.message());
 }
 
 BOOST_AUTO_TEST_CASE(a_condition_on_a_variable_recommends_a_plan) {

@@ -229,7 +229,7 @@ class SubjectSearch {
         called_.insert(child == module.called.end() ? nullptr : child->second->document);
       }
       if (check_.kind || block.row() == grammar::provider_block) found.type = block.label(0);
-      if (node_of(block).is_built())
+      if (node_of(block).is_built() || !from_settings(node_of(block)).empty())
         found.origin = joined({" (", block_place(node_of(block)), ")"});
       // The template may have this block under another address.
       if (const char* const file =

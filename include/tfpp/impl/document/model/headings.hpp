@@ -51,9 +51,11 @@ class Headings {
   [[nodiscard]] const PlainArray<Comment>& comments() const noexcept { return all_; }
 
  private:
+  /// Inside a block, `tfpp:ignore` would take effect.
   static bool is_plain_text(CommentRef comment) noexcept {
-    return !comment.value() && (comment.origin().kind == CommentOrigin::program ||
-                                comment.origin().kind == CommentOrigin::native);
+    return !comment.value() && !comment.may_hold_text("tfpp:ignore") &&
+           (comment.origin().kind == CommentOrigin::program ||
+            comment.origin().kind == CommentOrigin::native);
   }
 
   PlainArray<Comment> all_{};

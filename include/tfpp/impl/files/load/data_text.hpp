@@ -123,7 +123,7 @@ class DataText final : public DataFile {
   }
   /// Like `reject_last`, for any node.
   void reject(ValueRef node, std::string_view problem) {
-    report(node, problem);
+    report(node, problem, {});
     rejected_.insert(tape_.offset_of(node));
   }
   /// Records a problem that leaves the text without a value.
@@ -143,9 +143,11 @@ class DataText final : public DataFile {
   [[nodiscard]] ValueRef root() const override { return tape_.cursor<ValueRef>(); }
   [[nodiscard]] bool is_full() const override { return problems_.size() > max_problems; }
 
-  void report(ValueRef node, std::string_view problem) override {
+  void report(ValueRef node, std::string_view problem, std::string_view member) override {
     const std::size_t at = tape_.offset_of(node);
-    if (!rejected_.contains(at)) add(text_offset_of(at), at, problem);
+    if (rejected_.contains(at) || is_full()) return;
+    add(text_offset_of(at), at, problem);
+    problems_.back().key = member;
   }
 
   [[nodiscard]] std::optional<Value> reread(const ValueReader& scalar,
@@ -165,9 +167,9 @@ class DataText final : public DataFile {
                       const std::string* optional) override {
     const std::size_t count = problems_.size();
     if (!header_) {
-      report(object, joined({"the required attribute \"", name, "\" is missing; add it"}));
+      report(object, joined({"the required attribute \"", name, "\" is missing; add it"}), {});
     } else if (columns_.contains(name)) {
-      report(object, joined({"the required cell \"", name, "\" is empty; fill it in"}));
+      report(object, joined({"the required cell \"", name, "\" is empty; fill it in"}), {});
     } else if (missing_columns_.emplace(name).second) {
       add(*header_, no_node, joined({"the required column \"", name, "\" is missing; add it"}));
     }
@@ -188,6 +190,10 @@ class DataText final : public DataFile {
     return found.value;
   }
 
+  [[nodiscard]] std::string earlier_key_like(ValueRef /*object*/, ValueRef /*key*/) const override {
+    return {};
+  }
+
   void check_keys(ValueRef object, MemberNames members) override {
     if (ignores_unknown_keys_ || header_) return;
     for (const MemberRef member : object.members()) {
@@ -195,7 +201,7 @@ class DataText final : public DataFile {
       const std::string_view key = member.key.text();
       if (key == "//" || is_among(members, key)) continue;
       if (member.key.yaml_note() != YamlNote::holds_anchors || !suggestion(members, key).empty())
-        report_key(member.key, joined({"unknown key", advice(members, key)}));
+        report(member.key, joined({"unknown key", advice(members, key)}), key);
     }
   }
 
@@ -251,27 +257,26 @@ class DataText final : public DataFile {
     std::string message{};
     /// For a missing member, the entries to suggest for `optional_members`.
     const std::string* optional = nullptr;
-    /// The key that the message is about, and does not quote.
+    /// The key or member that the message is about, and does not quote.
     std::string_view key{};
 
     [[nodiscard]] ProblemCause cause() const noexcept { return {message, optional, key}; }
   };
 
-  void report_key(ValueRef key, std::string_view problem) {
-    const std::size_t count = problems_.size();
-    report(key, problem);
-    if (problems_.size() > count) problems_.back().key = key.text();
-  }
-
   /// Returns words such as ` (also on lines 9, 14 and 3 more)`, for all but the first of `alike`.
   [[nodiscard]] std::string other_lines(const std::vector<const Problem*>& alike) const {
     constexpr std::size_t most_listed = 5;
-    if (alike.size() == 1) return {};
-    std::string out = alike.size() == 2 ? " (also on line " : " (also on lines ";
-    for (std::size_t i = 1; i < alike.size() && i <= most_listed; ++i)
-      out.append(i == 1 ? "" : ", ").append(line_of(alike[i]->offset));
-    if (alike.size() - 1 > most_listed)
-      out += joined({" and ", std::to_string(alike.size() - 1 - most_listed), " more"});
+    std::set<std::size_t> lines;
+    for (const Problem* const one : alike) lines.insert(line_number(one->offset));
+    lines.erase(lines.begin());
+    if (lines.empty())
+      return alike.size() == 1 ? "" : joined({" (", std::to_string(alike.size()), " times)"});
+    std::string out = lines.size() == 1 ? " (also on line " : " (also on lines ";
+    auto line = lines.begin();
+    for (std::size_t i = 0; i < lines.size() && i < most_listed; ++i)
+      out.append(i == 0 ? "" : ", ").append(std::to_string(*line++));
+    if (lines.size() > most_listed)
+      out += joined({" and ", std::to_string(lines.size() - most_listed), " more"});
     return out + ")";
   }
 

@@ -63,16 +63,25 @@ class LayeredData final : public DataFile {
     }
     return found;
   }
+  [[nodiscard]] std::string earlier_key_like(ValueRef object, ValueRef key) const override {
+    const Parts parts = parts_of(object);
+    const DataText* const own = parts_of(key).back().layer;
+    SimilarNames similar(key.text());
+    for (std::size_t i = 0; i < parts.size() && parts[i].layer != own; ++i)
+      for (const MemberRef each : parts[i].value.members()) similar.consider(each.key.text());
+    return std::string(similar.best());
+  }
   [[nodiscard]] bool is_full() const override {
     return std::ranges::any_of(layers_, &DataText::is_full);
   }
-  void report(ValueRef node, std::string_view problem) override {
+  void report(ValueRef node, std::string_view problem, std::string_view member) override {
     const Part part = parts_of(node).back();
-    part.layer->report(part.value, problem);
+    part.layer->report(part.value, problem, member);
   }
   void report_missing(ValueRef object, std::string_view name,
                       const std::string* optional) override {
-    const Part part = parts_of(object).back();
+    // The earliest layer is the one that other merges share.
+    const Part part = parts_of(object).front();
     part.layer->report_missing(part.value, name, optional);
   }
   void check_keys(ValueRef object, MemberNames members) override {
@@ -153,6 +162,10 @@ class LayeredData final : public DataFile {
   static void reject_if_erased(const Parts& parts, std::size_t index) {
     const Part& part = parts[index];
     if (!part.layer->is_blank(part.value)) return;
+    if (!parts[index - 1].value.is_object() && !parts[index - 1].value.is_null())
+      part.layer->reject(part.value,
+                         joined({"the key has no value; delete it to keep the value from ",
+                                 parts[index - 1].layer->name(), ", or write null to erase that"}));
     if (!parts[index - 1].value.is_object()) return;
     part.layer->reject(part.value,
                        joined({"the key has no value; write {} to keep the object from ",

@@ -5,6 +5,7 @@
 #include <tfpp/impl/document/view/path.hpp>
 #include <tfpp/impl/files/load/data_text.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <map>
 #include <string>
@@ -28,9 +29,10 @@ class SettingLines {
    public:
     explicit Search(const SettingLines& lines) : lines_(lines) { take(lines.roots_); }
 
-    /// @param text a key, or else a path
+    /// @param text a key, or at the start also a path
     void enter(std::string_view text) {
-      if (text.find_first_of(".[") == std::string_view::npos || !parts_named(text).empty())
+      if (!path_.empty() || text.find_first_of(".[") == std::string_view::npos ||
+          !parts_named(text).empty())
         return enter_key(text);
       for (const PathStep& step : read_path(text))
         step.is_index ? enter(step.index) : enter_key(step.name);
@@ -63,7 +65,8 @@ class SettingLines {
         auto part = lines_.parts_.find({found_[i], std::string(key)});
         // A member of a struct has no hyphen, and the file may spell it in another way.
         if (part == lines_.parts_.end() && key.find('-') == std::string_view::npos)
-          part = lines_.parts_.find({found_[i], other_spelling(key)});
+          part = lines_.parts_.find(
+              {found_[i], other_spelling(key, lines_.entries_[found_[i]].is_in_table)});
         if (part != lines_.parts_.end()) parts.push_back(part->second);
       }
       return parts;
@@ -91,20 +94,26 @@ class SettingLines {
     std::size_t layer = 0;
     std::size_t line = 0;
     bool is_object = false;
+    bool is_in_table = false;
   };
 
   /// Returns what all spellings of a member have in common. No key is like it, as it is not UTF-8.
-  static std::string other_spelling(std::string_view key) { return "\xFF" + DataText::folded(key); }
+  static std::string other_spelling(std::string_view key, bool is_in_table) {
+    std::string name = "\xFF" + (is_in_table ? DataText::folded(key) : std::string(key));
+    std::ranges::replace(name, '-', '_');
+    return name;
+  }
 
   /// @param start the key of `value`, or else `value` itself
   std::size_t add(const DataText& file, ValueRef start, ValueRef value) {
     const std::size_t id = entries_.size();
-    entries_.push_back({files_.size(), file.line_of_node(start), value.is_object()});
+    entries_.push_back(
+        {files_.size(), file.line_of_node(start), value.is_object(), file.is_table()});
     for (const auto [key, member] : value.members()) {
       const std::size_t part = add(file, key, member);
       parts_.insert({{id, std::string(key.text())}, part});
       if (file.is_table() || key.text().find('-') != std::string_view::npos)
-        parts_.insert({{id, other_spelling(key.text())}, part});
+        parts_.insert({{id, other_spelling(key.text(), file.is_table())}, part});
     }
     std::size_t index = 0;
     for (const ValueRef element : value.elements())

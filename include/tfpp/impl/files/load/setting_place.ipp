@@ -71,7 +71,7 @@ TFPP_INLINE Diagnostic SettingPlace::error(std::string_view summary, std::string
   if (!lines.empty()) found.range = lines[0];
   if (lines.size() > 1) {
     found.related = lines[1];
-    found.related_note = "also set here";
+    found.related_note = "this file has the entry too";
   }
   return found;
 }

@@ -134,7 +134,7 @@ inline std::string cause_of(const Diagnostic& diagnostic) {
 }
 
 /// Returns a name for one of several diagnostics with the same cause.
-inline std::string other_place(const Diagnostic& diagnostic) {
+inline std::string other_place(const Diagnostic& diagnostic, const Diagnostic& first) {
   std::string place;
   if (!diagnostic.built_from.empty()) {
     place = location_text(diagnostic.built_from[0]);
@@ -144,7 +144,10 @@ inline std::string other_place(const Diagnostic& diagnostic) {
     place = location_text(diagnostic.range);
   }
   if (place.empty() || diagnostic.address.empty()) return place + diagnostic.address;
-  return joined({place, " (", diagnostic.address, ")"});
+  const bool names_file =
+      !diagnostic.built_from.empty() && diagnostic.range.file != first.range.file;
+  return joined(
+      {place, " (", diagnostic.address, names_file ? " in " + diagnostic.range.file : "", ")"});
 }
 
 /// Appends the first diagnostic of each cause, and where the others are.
@@ -170,7 +173,7 @@ inline void append_by_cause(std::string& out, const std::vector<Diagnostic>& all
     if (cause.others == 0) continue;
     std::string line = joined({"  and ", std::to_string(cause.others), " more"});
     for (std::size_t i = 0; i < cause.others && i < most_listed; ++i)
-      if (const std::string place = other_place(all[cause.listed[i]]); !place.empty())
+      if (const std::string place = other_place(all[cause.listed[i]], *cause.first); !place.empty())
         line.append(i == 0 ? ": " : ", ").append(place);
     (out += printable_line(line)) += cause.others > most_listed ? ", ...\n" : "\n";
   }
@@ -289,7 +292,7 @@ TFPP_INLINE std::string Diagnostic::text() const {
     if (&where != first) add(detail::joined({"  ", detail::location_text(where), ": ", note}));
   };
   if (related) add_note(*related, related_note);
-  for (const SourceRange& layer : built_from) add_note(layer, "also set here");
+  for (const SourceRange& layer : built_from) add_note(layer, "this file has the entry too");
   if (built_at) add_note(*built_at, "built here");
   if (!range.file.empty() && range.end.offset != 0) {
     add_note(range, "written here");

@@ -4,6 +4,7 @@
 #include <tfpp/access.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/output.hpp>
+#include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/model/joined_requirements.hpp>
 #include <tfpp/impl/document/tape/loaded_file.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
@@ -23,6 +24,8 @@ TFPP_INLINE std::string MergeConflict::message() const {
   if (first.empty()) first = detail::to_text(existing);
   std::string second = incoming_file;
   if (second.empty()) second = detail::to_text(incoming);
+  first += existing_settings;
+  second += incoming_settings;
   if (conflicts_with.empty())
     return detail::joined({declaration, " is declared twice, at ", first, " and at ", second});
   return detail::joined({declaration, ", at ", second, ", cannot be combined with ", conflicts_with,
@@ -75,6 +78,8 @@ class Merger {
                          same(earlier, BlockView(block))});
           if (const char* file = loaded_file_of(node_of(earlier))) out.back().existing_file = file;
           if (const char* file = loaded_file_of(block)) out.back().incoming_file = file;
+          out.back().existing_settings = from_settings(node_of(earlier));
+          out.back().incoming_settings = from_settings(block);
         });
     return out;
   }

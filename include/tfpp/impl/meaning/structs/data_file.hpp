@@ -31,10 +31,14 @@ class DataFile {
   /// Returns the value in `object` for the member `name` of a struct, or a null cursor. Its key may
   /// have hyphens for underscores. Reports an object that has two such keys.
   [[nodiscard]] virtual ValueRef member(ValueRef object, std::string_view name) = 0;
+  /// If `key` is new in a later layer of `object`, returns a similar key of an earlier one, or else
+  /// an empty string. Takes linear time.
+  [[nodiscard]] virtual std::string earlier_key_like(ValueRef object, ValueRef key) const = 0;
   /// Returns whether further problems would not be shown.
   [[nodiscard]] virtual bool is_full() const = 0;
   /// Records a problem of a value or key. The file adds its line and path.
-  virtual void report(ValueRef node, std::string_view problem) = 0;
+  /// @param member tells problems with the same words apart, and must outlive this object
+  virtual void report(ValueRef node, std::string_view problem, std::string_view member) = 0;
   /// Reports that `object` lacks a required member.
   /// @param optional the `optional_list` of its struct, which is read when the problems are shown,
   ///   or null

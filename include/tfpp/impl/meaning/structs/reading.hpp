@@ -10,6 +10,7 @@
 #include <cstddef>
 #include <iterator>
 #include <limits>
+#include <optional>
 #include <stdexcept>
 #include <string>
 #include <type_traits>
@@ -119,9 +120,12 @@ template <class T>
 T read_as(StructReader& reader, const ValueReader& value) {
   // NOLINTNEXTLINE(bugprone-branch-clone): the order of the conditions matters.
   if constexpr (ReadByProgram<T>) {
-    return reader.placed(value).template as<T>();
+    std::optional<T> out;
+    reader.read_own(value, [&](const ValueReader& own) { out.emplace(own.as<T>()); });
+    return std::move(
+        *out);  // NOLINT(bugprone-unchecked-optional-access): it is set, or has thrown.
   } else if constexpr (is_std_optional<T>) {
-    if constexpr (PlainStruct<typename T::value_type>) reader.reject_blank(value);
+    if constexpr (PlainStruct<typename T::value_type>) reader.check_left_out(value);
     return value.is_null() ? T() : T(read_as<typename T::value_type>(reader, value));
   } else if constexpr (std::is_enum_v<T>) {
     return static_cast<T>(

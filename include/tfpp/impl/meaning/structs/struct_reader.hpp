@@ -23,7 +23,8 @@ class StructReader {
   using ReadMember = void (*)(StructReader& reader, const ValueReader& value, void* member);
   static constexpr std::size_t any_size = static_cast<std::size_t>(-1);
 
-  explicit StructReader(const ValuePlace& place);
+  /// Follows the rules of a file if `read_own` has passed on `value`, or something around it.
+  explicit StructReader(const ValueReader& value);
   explicit StructReader(DataFile& file);
   StructReader(const StructReader&) = delete;
   StructReader& operator=(const StructReader&) = delete;
@@ -44,6 +45,8 @@ class StructReader {
   [[nodiscard]] double read_real(const ValueReader& value, bool is_float) const;
   [[nodiscard]] unsigned long long read_enum(const ValueReader& value,
                                              const Enumerators& all) const;
+  /// Lets `read` call a function of the program, perhaps several times.
+  void read_own(const ValueReader& value, FunctionRef<void(const ValueReader&)> read) const;
   /// Reads into the object whose `members` these are.
   void read_struct(const ValueReader& object, const InitialMembers& members,
                    const ReadMember* readers);
@@ -53,8 +56,8 @@ class StructReader {
   void read_map(const ValueReader& object,
                 FunctionRef<bool(const ValueReader&, const ValueReader&)> add);
 
-  /// Throws for a key of YAML with nothing after it, where a struct may be left out.
-  void reject_blank(const ValueReader& value) const;
+  /// Reports a null that leaves out a struct, if it is likely to be a slip.
+  void check_left_out(const ValueReader& value) const;
 
   /// Returns a reader whose errors name the current path.
   [[nodiscard]] ValueReader placed(const ValueReader& value) const noexcept;
@@ -71,6 +74,21 @@ class StructReader {
   void report_missing(const ValueReader& object, const InitialMembers& members,
                       std::size_t index) const;
 
+  /// Reports once that `value` is that of a new entry in a map, if its key looks misspelled.
+  void report_misspelled_entry(const ValueReader& value) const;
+
+  /// The entry of a map that is being read.
+  struct Entry {
+    ValueRef map{};
+    ValueRef key{};
+    ValueRef value{};
+  };
+
+  /// The innermost member of a struct that is being read.
+  std::string_view member_{};
+  mutable Entry entry_{};
+  /// Each takes linear time.
+  mutable std::size_t searches_left_ = 1000;
   ValuePlace place_;
   ValuePath path_{};
   DataFile* file_ = nullptr;

@@ -12,6 +12,7 @@
 #include <string>
 #include <string_view>
 #include <type_traits>
+#include <utility>
 
 namespace tfpp::detail {
 
@@ -35,8 +36,39 @@ class StructReader::Scalar {
   ValueReader value_;
 };
 
-TFPP_INLINE StructReader::StructReader(const ValuePlace& place) : place_(place) {
-  if (!place.name.empty()) path_.append_name(place.name);
+/// A value of a file that a program's `read_value` is reading.
+struct LentValue {
+  DataFile* file = nullptr;
+  ValueRef value{};
+};
+TFPP_VISIBLE inline constinit thread_local LentValue lent_value{};
+
+TFPP_INLINE StructReader::StructReader(const ValueReader& value) : place_(place_of(value)) {
+  if (lent_value.value && node_of(value) && lent_value.value.contains(node_of(value))) {
+    file_ = lent_value.file;
+  } else if (!place_.name.empty()) {
+    path_.append_name(place_.name);
+  }
+}
+
+TFPP_INLINE void StructReader::read_own(const ValueReader& value,
+                                        FunctionRef<void(const ValueReader&)> read) const {
+  if (file_ == nullptr) return read(placed(value));
+  const struct Loan {
+    LentValue outer;
+    ~Loan() { lent_value = outer; }
+  } loan{std::exchange(lent_value, {file_, node_of(value)})};
+  // Where the format leaves the type of a scalar open, only the function knows which it needs.
+  for (const ScalarKind kind : {ScalarKind::string, ScalarKind::number, ScalarKind::boolean}) {
+    if (node_of(value).is_compound() || value.is_null()) break;
+    try {
+      const std::optional<Value> other = file_->reread(value, kind);
+      return read(placed(other ? ValueReader(node_of(*other), {}) : value));
+    } catch (const Error& error) {
+      if (std::string_view(error.what()).find(", but found ") == std::string_view::npos) throw;
+    }
+  }
+  read(placed(value));
 }
 
 TFPP_INLINE StructReader::StructReader(DataFile& file)
@@ -47,7 +79,7 @@ TFPP_INLINE StructReader::~StructReader() = default;
 TFPP_INLINE ValueReader StructReader::root() const { return {file_->root(), place_}; }
 
 TFPP_INLINE void StructReader::fail_root(const std::exception& error) const {
-  file_->report(file_->root(), error.what());
+  file_->report(file_->root(), error.what(), {});
   file_->throw_problems();
   throw Error(error.what());
 }
@@ -115,9 +147,9 @@ void StructReader::within(Step step, const ValueReader& value, FunctionRef<void(
     try {
       if (!file_->is_full()) f();
     } catch (const std::runtime_error& error) {
-      file_->report(node_of(value), error.what());
+      file_->report(node_of(value), error.what(), member_);
     } catch (const std::logic_error& error) {
-      file_->report(node_of(value), error.what());
+      file_->report(node_of(value), error.what(), member_);
     }
     return;
   }
@@ -147,8 +179,10 @@ TFPP_INLINE void StructReader::read_struct(const ValueReader& object, const Init
         (members.defaults[i].is_std_optional ? !value.exists() : members.has_default(i)))
       continue;
     if (value.exists()) {
+      const std::string_view outer = std::exchange(member_, name);
       within(name, value,
              [&] { readers[i](*this, value, const_cast<void*>(members.addresses[i])); });
+      member_ = outer;
     } else {
       report_missing(object, members, i);
     }
@@ -160,6 +194,7 @@ TFPP_INLINE void StructReader::report_missing(const ValueReader& object,
                                               std::size_t index) const {
   const std::string_view name = members.names.first[index];
   if (file_ == nullptr) fail_at({"the required attribute \"", name, "\" is missing"});
+  report_misspelled_entry(object);
   if (members.defaults[index].is_required)
     return file_->report_missing(node_of(object), name, nullptr);
   std::string& list = file_->optional_list(members.names);
@@ -189,17 +224,30 @@ TFPP_INLINE void StructReader::read_list(const ValueReader& list, std::size_t si
 TFPP_INLINE void StructReader::read_map(
     const ValueReader& object, FunctionRef<bool(const ValueReader&, const ValueReader&)> add) {
   require(ValueKind::object, object);
+  const Entry outer = entry_;
   for_each_object_member(object, [&](const ObjectMember& member) {
+    entry_ = {node_of(object), node_of(member.key), node_of(member.value)};
     within(member.name, member.value, [&] {
       if (!add(member.key, member.value) && file_ != nullptr)
         fail_at({"an earlier key is the same number; keep only one"});
     });
   });
+  entry_ = outer;
 }
 
-TFPP_INLINE void StructReader::reject_blank(const ValueReader& value) const {
+TFPP_INLINE void StructReader::check_left_out(const ValueReader& value) const {
   if (file_ != nullptr && file_->is_blank(node_of(value)))
     fail_at({"the key has no value; write {} to use the defaults, or null to leave it out"});
+  if (value.is_null()) report_misspelled_entry(value);
+}
+
+TFPP_INLINE void StructReader::report_misspelled_entry(const ValueReader& value) const {
+  if (file_ == nullptr || node_of(value) != entry_.value || searches_left_ == 0) return;
+  --searches_left_;
+  if (const std::string key = file_->earlier_key_like(entry_.map, entry_.key); !key.empty())
+    file_->report(entry_.key,
+                  joined({"no earlier file has this entry; did you mean \"", key, "\"?"}), {});
+  entry_.value = {};
 }
 
 TFPP_INLINE ValueReader StructReader::placed(const ValueReader& value) const noexcept {

@@ -19,6 +19,21 @@
 /// out.
 namespace tfpp::detail {
 
+/// Returns `from_settings` for the call in the root module that leads to an object.
+inline std::string settings_of_call(const PlanOrigin& origin, std::string_view module_address) {
+  constexpr std::string_view start = "module.";
+  const auto root = origin.modules.find("");
+  if (!module_address.starts_with(start) || root == origin.modules.end()) return {};
+  const std::string_view call =
+      module_address.substr(0, module_address.find_first_of(".[", start.size()));
+  for (std::size_t i = root->second.first; i < root->second.second; ++i) {
+    const std::optional<Document>& file = origin.sources[i].built;
+    if (const BlockView block = file ? file->find(call) : BlockView())
+      return from_settings(node_of(block));
+  }
+  return {};
+}
+
 /// Returns where the block of an object is, as in `" (main.tf:12)"`, or an empty string.
 inline std::string place_of_block(const Plan& plan, const ResourceChange& object) {
   for (const std::shared_ptr<const PlanOrigin>& origin : plan.origins) {
@@ -28,20 +43,21 @@ inline std::string place_of_block(const Plan& plan, const ResourceChange& object
     const auto block_in = [&](const Document& file) {
       return find_by_labels(file, object.is_data ? "data" : "resource", object.type, object.name);
     };
+    const std::string end = settings_of_call(*origin, object.module_address) + ")";
     for (std::size_t i = module->second.first; i < module->second.second; ++i) {
       const PlanOrigin::Source& source = origin->sources[i];
       const BlockView built = source.built ? block_in(*source.built) : BlockView();
       if (built && node_of(built).is_built())
-        return joined({" (", block_place(node_of(built)), ")"});
+        return joined({" (", block_place(node_of(built)), end});
       const BlockView block = block_in(origin->files[i]);
       if (!block || source.path.empty()) continue;
       // The program's version has other lines, once it is written again.
-      if (source.built && origin->root.empty()) return joined({" (", source.path, ")"});
+      if (source.built && origin->root.empty()) return joined({" (", source.path, end});
       const DocumentPlaces places(origin->files[i]);
       const std::size_t offset = places.find(part_of(block)).value_or(TextSpan()).begin;
       const std::string_view text = DocumentAccess::source(origin->files[i]).text;
       return joined({" (", source.path, ":",
-                     std::to_string(std::ranges::count(text.substr(0, offset), '\n') + 1), ")"});
+                     std::to_string(std::ranges::count(text.substr(0, offset), '\n') + 1), end});
     }
   }
   return {};

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 // Verdicts in GoogleTest.
 #include <tfpp/plan.hpp>
+#include <tfpp/schema.hpp>
 #include <tfpp/testing.hpp>
 #include <tfpp/tfpp.hpp>
 
@@ -31,7 +32,9 @@ TEST(Verdicts, ArePrintedAsTheirMessages) {
 }
 
 TEST(Verdicts, ShowTheirWarningsWhenTheyPass) {
-  const Plan plan = plan_offline(Document().add(Resource("terraform_data", "a")));
+  const Schemas schemas = *parse_schemas(R"({"format_version": "1.0", "provider_schemas": {
+    "registry.terraform.io/hashicorp/a": {"resource_schemas": {"a_vm": {"block": {}}}}}})");
+  const Plan plan = plan_offline(Document().add(Resource("a_vm", "a")), {.schemas = &schemas});
   ::testing::internal::CaptureStderr();
   EXPECT_TRUE(none(plan, creates("*_bucket")));
   EXPECT_NE(::testing::internal::GetCapturedStderr().find("warning: no known type"),
