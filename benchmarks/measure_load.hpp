@@ -44,6 +44,50 @@ inline double seconds_to_parse(const std::string& text) {
   });
 }
 
+inline double seconds_to_parse_with_default_allocator(const std::string& text) {
+  return seconds_of([&] {
+    if (!boost::json::parse(text).is_object()) throw std::runtime_error("unexpected parse result");
+  });
+}
+
+/// Returns 5,000 small resources with three templates each. A quarter of the templates have a call,
+/// a conditional or an index.
+inline std::string text_with_small_blocks() {
+  constexpr const char* extras[] = {"${cidrsubnet(var.cidr, 8, 7)}",
+                                    "${merge(local.tags, var.tags)}", "${var.big ? 3 : 1}",
+                                    "${aws_eip.all[0].id}"};
+  boost::json::object types;
+  for (const char* type :
+       {"aws_instance", "aws_subnet", "aws_sqs_queue", "aws_route53_record", "aws_eip"}) {
+    boost::json::object& blocks = types[type].emplace_object();
+    for (std::size_t i = 0; i < 1'000; ++i) {
+      blocks["r" + std::to_string(i)] = {
+          {"vpc_id", "${aws_vpc.main.id}"},
+          {"name", "web-" + std::to_string(i) + ".${var.domain}"},
+          {"size", i},
+          {"kind", "standard"},
+          {"extra", i % 4 == 3 ? "${aws_subnet.r1.id}" : extras[i / 4 % 4]}};
+    }
+  }
+  return boost::json::serialize(boost::json::object{{"resource", types}});
+}
+
+inline void measure_small_blocks(const Settings& settings, Report& report) {
+  const std::string text = text_with_small_blocks();
+  std::vector<double> load;
+  std::vector<double> usual;
+  std::vector<double> monotonic;
+  for (std::size_t run = 0; run < 4 * settings.runs; ++run) {
+    load.push_back(seconds_to_load(text));
+    usual.push_back(seconds_to_parse_with_default_allocator(text));
+    monotonic.push_back(seconds_to_parse(text));
+  }
+  report.add(Row{"load / boost::json::parse, default allocator, small blocks", "x", Bar::at_most,
+                 0.85, ratio(minimum(load), minimum(usual))});
+  report.add(Row{"load / boost::json::parse, monotonic resource, small blocks", "x", Bar::none, 0,
+                 ratio(minimum(load), minimum(monotonic))});
+}
+
 inline void measure_load_against_parse(const Settings& settings, Style style,
                                        const std::string& name, Report& report) {
   const std::string text = workload_handwritten(usual_n, style);
@@ -84,6 +128,7 @@ inline void measure_load(const Settings& settings, const WorkloadRunner&, Report
   keep_memory_warm();
   measure_load_against_parse(settings, Style::pretty, "pretty", report);
   measure_load_against_parse(settings, Style::compact, "compact", report);
+  measure_small_blocks(settings, report);
 
   const auto time_of = [&](std::size_t n) {
     return load_time_per_byte(workload_handwritten(n, Style::pretty), settings.runs);
