@@ -37,14 +37,14 @@ inline tfpp::Diagnostics check_rules(const std::string& env, const Settings& set
                                      const tfpp::LoadedValue& files) {
   std::map<std::string, bool> exists;
   for (const auto& [name, service] : settings.services) exists[name] = service.has_value();
+  const std::string missing = env + " has no service ";
   tfpp::Diagnostics found;
   for (const auto& [name, service] : settings.services) {
     if (!service) continue;
     if (service->replicas < 1)
       found.add(files.at("services", name, "replicas").error("a service needs a replica"));
     for (const std::string& other : service->needs)
-      if (!exists[other])
-        found.add(files.at("services", name, "needs").error(env + " has no service " + other));
+      if (!exists[other]) found.add(files.at("services", name, "needs").error(missing + other));
   }
   return found;
 }

@@ -10,6 +10,7 @@
 #include <tfpp/impl/meaning/edit/document_editor.hpp>
 #include <tfpp/load_directory.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <set>
@@ -73,13 +74,18 @@ ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>&
                       .directory = folder_of_file(path)};
     file.is_native = is_native_file(file.configuration);
     file.needed = needed_paths_of_file(path, file.configuration, schemas);
+    file.whole_files = {path};
     return file;
   }
   tfpp::LoadedDirectory loaded = valid_module(path, target, schemas, errors);
   std::vector<NeededPath> needed = needed_paths_of_tree(loaded, schemas);
   // The module's own values may lead a computed path out of its directory.
-  for (NeededPath& used : paths_in_use(loaded, {}))
-    if (!used.is_written && !used.is_module) needed.push_back(std::move(used));
+  if (std::ranges::any_of(needed, [](const NeededPath& one) { return !one.pattern.empty(); })) {
+    for (NeededPath& used : paths_in_use(loaded, {}))
+      if (!used.is_written && !used.is_module) needed.push_back(std::move(used));
+  }
+  // An override drops values from the merged document.
+  const bool is_whole = std::ranges::none_of(loaded.files(), &tfpp::LoadedFile::is_override);
   std::set<std::string> read;
   bool has_native_file = false;
   std::multimap<std::string, std::string> comments;
@@ -108,6 +114,7 @@ ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>&
                    std::move(needed),
                    std::move(comments),
                    std::move(headings)};
+  if (is_whole) out.whole_files.assign(read.begin(), read.end());
   // The headers are compared separately, so that the order of the files does not matter.
   out.configuration.erase_comments();
   for (const std::string& file : all) {
@@ -116,8 +123,8 @@ ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>&
     if (name.is_configuration() && read.contains(file)) continue;
     if (tfpp::detail::system::type_of(file) == tfpp::detail::system::FileType::other)
       throw CommandError("cannot read " + file + ": it is not a regular file");
-    const bool is_automatic = read.contains(file) || !(tfpp::detail::holds_values(name.kind) ||
-                                                       name.kind == tfpp::FileKind::mock);
+    const bool is_automatic = read.contains(file) || (!tfpp::detail::holds_values(name.kind) &&
+                                                      name.kind != tfpp::FileKind::mock);
     out.separate[tfpp::detail::joined({name.stem, name.suffixes->native})].push_back(
         {relative, file, is_automatic});
   }

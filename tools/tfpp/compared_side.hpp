@@ -38,6 +38,8 @@ struct ComparedSide {
   std::multimap<std::string, std::string> file_comments{};
   /// Those of them that are headings, by the block that follows them.
   std::map<std::string, std::vector<std::string>> headings{};
+  /// The files of which `configuration` has every value.
+  std::vector<std::string> whole_files{};
 };
 
 /// Reads a file or a directory.

@@ -48,6 +48,11 @@ struct Comparison : tfpp::DiffOptions {
       hiding_schemas, tfpp::detail::FolderSecrets::UndeclaredInputs::shown};
   bool hides_undeclared_inputs = false;
 
+  void expect_shown(const std::vector<std::string>& files) {
+    secrets.expect_shown(files);
+    declared_secrets.expect_shown(files);
+  }
+
   [[nodiscard]] ErrorText errors() const noexcept {
     return only_addresses ? ErrorText::only_summary : ErrorText::whole;
   }
@@ -268,7 +273,13 @@ class TreeComparison {
     }
     if (before.is_native != after.is_native)
       move_headings_into_blocks(before.is_native ? before : after);
+    std::vector<std::string> shown = after.whole_files;
+    // A report takes all paths from the later directory, so it would miss what the earlier reads.
+    if (before.needed.empty())
+      shown.insert(shown.end(), before.whole_files.begin(), before.whole_files.end());
+    options_.expect_shown(shown);
     add_configuration(changes_between(before.configuration, after.configuration, options_), name);
+    options_.expect_shown({});
     add_separate_files(report_, before, after, name, options_);
     if (options_.comments && !options_.only_addresses && before.is_native && after.is_native)
       note_moved_comments(before.configuration, after.configuration);

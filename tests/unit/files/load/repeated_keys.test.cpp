@@ -67,7 +67,7 @@ BOOST_AUTO_TEST_CASE(edits_count_across_the_repetitions) {
                    },
                    R"([{"on": true}, {"on": false}, {"on": 1}])")
                    .empty());
-    Resource block = with_body(body).at("t_r.a").copy<Resource>();
+    auto block = with_body(body).at("t_r.a").copy<Resource>();
     BOOST_CHECK_THROW(block.set_in("disk.on", true), Error);
     block.set_in("disk[0]", std::nullopt);
     BOOST_TEST(has(Document().add(block), resources(), with("disk", elements({{"on", false}}))));

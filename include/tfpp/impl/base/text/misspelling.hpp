@@ -47,15 +47,16 @@ inline bool are_real_words(std::string_view a, std::string_view b) noexcept {
 /// @param shortest the length from which a word is not taken for an acronym, such as `ecs`
 inline bool is_slip_in_word(std::string_view a, std::string_view b, std::size_t shortest) {
   if (a.size() > b.size()) std::swap(a, b);
-  if (are_real_words(a, b)) return false;
   std::size_t i = 0;
   while (i < a.size() && a[i] == b[i]) ++i;
   const bool is_same_size = a.size() == b.size();
   const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
   if (is_same_size && i + 1 < a.size() && a[i] == b[i + 1] && a[i + 1] == b[i])
-    return a.substr(i + 2) == b.substr(i + 2) && !(is_digit(a[i]) && is_digit(b[i]));
+    return a.substr(i + 2) == b.substr(i + 2) && !(is_digit(a[i]) && is_digit(b[i])) &&
+           !are_real_words(a, b);
   if (is_digit(b[i]) || (is_same_size && is_digit(a[i]))) return false;
-  return b.size() >= shortest && a.substr(is_same_size ? i + 1 : i) == b.substr(i + 1);
+  return b.size() >= shortest && a.substr(is_same_size ? i + 1 : i) == b.substr(i + 1) &&
+         !are_real_words(a, b);
 }
 
 /// Returns whether `given`, apart from a `*` at its end, is the plural of `name`.

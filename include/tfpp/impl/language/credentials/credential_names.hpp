@@ -94,7 +94,11 @@ inline bool ends_like_credential(std::string_view letters, CredentialScope scope
   const std::string_view singular =
       letters.substr(0, letters.find_last_not_of("0123456789.") + 1 - letters.ends_with('s'));
   for (const auto& [ending, needed] : credential_names) {
-    if (needed > scope) continue;
+    // No slip changes both ends of a word.
+    if (needed > scope || singular.empty() ||
+        (singular.back() != ending.back() && letters.back() != ending.back() &&
+         letters[0] != ending[0]))
+      continue;
     const bool may_be_slip = ending.size() >= shortest_misspelled &&
                              letters.size() + 1 >= ending.size() &&
                              letters.size() <= ending.size() + 1;
@@ -161,15 +165,6 @@ inline bool is_credential_flag(std::string_view word,
 /// like a credential.
 inline bool names_secret_in_script(std::string_view name) noexcept {
   return name.starts_with("TF_VAR_") || name.starts_with("TF_TOKEN_");
-}
-
-/// Returns whether a header, variable or parameter in the settings of a backend may hold a secret.
-/// That decides what a reader of the state copies, so these words must not change.
-inline bool names_secret_in_backend(std::string_view name) {
-  const std::string lower = in_lowercase(name);
-  for (const auto* word : {"auth", "cookie", "credential", "key", "pass", "secret", "token"})
-    if (lower.find(word) != std::string::npos) return true;
-  return false;
 }
 
 }  // namespace tfpp::detail

@@ -53,7 +53,8 @@ inline std::string suffix_in(std::string_view local, const BlockAddress& address
   for (std::size_t prefix = 0; own.starts_with(name.substr(0, prefix));) {
     std::string suffix = data_source_suffix(address.labels[0], name.substr(prefix));
     if (own.find(suffix) != std::string_view::npos) return suffix;
-    if ((prefix = name.find('_', prefix) + 1) == 0) break;
+    prefix = name.find('_', prefix) + 1;
+    if (prefix == 0) break;
   }
   return {};
 }

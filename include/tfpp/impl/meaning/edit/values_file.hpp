@@ -32,7 +32,7 @@ class ValuesFile : public Document {
     changed().set(name, Literal(value));
     return derived();
   }
-  /// Sets the member or element at `path` and keeps the rest, like `set_in` of a block.
+  /// Sets the member or element at `path` to `value`, and keeps the rest, like `set_in` of a block.
   ///
   ///     values.set_in("envs.prod.size", 3);  // "envs": {"prod": {"size": 3}}
   Derived& set_in(std::string_view path, const LiteralView& value) & TFPP_LIFETIMEBOUND {

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/edge_lists.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
+#include <tfpp/impl/document/tape/node.hpp>
 #include <tfpp/impl/language/credentials/secret_filter.hpp>
 
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -40,19 +43,22 @@ class SecretGraph {
   };
 
   [[nodiscard]] Part add() {
-    parts_.emplace_back();
+    parts_.push_back({});
     return parts_.size() - 1;
   }
 
   /// Adds a part that is written as `text`.
   /// @param is_whole False for a piece of a template, which may well appear in other blocks too.
   [[nodiscard]] Part add_text(std::string_view text, bool is_whole) {
-    Node& node = parts_.emplace_back();
-    node.text = text.substr(0, SecretFilter::longest);
-    node.is_whole_text = is_whole;
+    text = text.substr(0, SecretFilter::longest);
+    parts_.push_back(
+        {.text = letters_.size(), .text_size = node_size(text.size()), .is_whole_text = is_whole});
+    letters_ += text;
     return parts_.size() - 1;
   }
-  [[nodiscard]] const std::string& text_of(Part part) const noexcept { return parts_[part].text; }
+  [[nodiscard]] std::string_view text_of(Part part) const noexcept {
+    return {letters_.data() + parts_[part].text, parts_[part].text_size};
+  }
 
   /// Returns the whole texts that are secret so far.
   [[nodiscard]] const SecretFilter& texts() const noexcept { return texts_; }
@@ -60,10 +66,10 @@ class SecretGraph {
   [[nodiscard]] const SecretFilter& unusual_texts() const noexcept { return unusual_texts_; }
 
   void link(Part user, Role role, Part used, Path path = {}) {
-    const Link& added = parts_[user].links.emplace_back(Link{role, used, std::move(path)});
+    const Link added{&*paths_.insert(std::move(path)).first, role};
+    links_.add(user, used, added);
     for (const Marks marks : {Marks::certain, Marks::with_guesses})
-      for (const Path& secret : secret_paths(user, marks)) follow(added, secret, marks);
-    parts_[used].users.push_back(user);
+      for (const Path& secret : secret_paths(user, marks)) follow(used, added, secret, marks);
     if (parts_[used].has_login) spread_login(user);
     spread();
   }
@@ -88,7 +94,7 @@ class SecretGraph {
   /// @pre The part has no links yet.
   void note_filler(Part part) noexcept { parts_[part].fills_placeholders = true; }
 
-  [[nodiscard]] bool has_links(Part part) const noexcept { return !parts_[part].links.empty(); }
+  [[nodiscard]] bool has_links(Part part) const noexcept { return links_.has_edge_from(part); }
   /// Returns whether a part, or any member of it, is secret.
   [[nodiscard]] bool is_reached(Part part) const noexcept {
     return !secret_paths(part, Marks::with_guesses).empty();
@@ -105,7 +111,8 @@ class SecretGraph {
     std::vector<std::pair<Part, Path>> open;
     PlainArray<Part> visited;
     for (open.emplace_back(part, std::move(path)); !open.empty();) {
-      auto [next, member] = std::move(open.back());
+      const Part next = open.back().first;
+      Path member = std::move(open.back().second);
       open.pop_back();
       std::vector<Path>& seen = harmless[next];
       if (seen.size() >= most_paths) member.clear();
@@ -115,9 +122,9 @@ class SecretGraph {
         return true;
       }
       visited.push_back(next);
-      for (const Link& each : parts_[next].links)
-        if (std::optional<Path> inner = path_behind(each, member))
-          open.emplace_back(each.part, std::move(*inner));
+      links_.for_each_from(next, [&](Part used, const Link& link) {
+        if (auto inner = path_behind(link, member)) open.emplace_back(used, std::move(*inner));
+      });
       seen.push_back(std::move(member));
     }
     return false;
@@ -132,16 +139,15 @@ class SecretGraph {
   enum class Marks : std::uint8_t { certain, with_guesses };
 
   struct Link {
+    const Path* path;
     Role role;
-    Part part;
-    Path path;
   };
   struct Node {
-    std::vector<Link> links{};
-    PlainArray<Part> users{};
-    /// For each kind of `Marks`.
-    std::vector<Path> secret_paths[2]{};
-    std::string text{};
+    /// An offset in `letters_`.
+    std::size_t text = 0;
+    std::uint32_t text_size = 0;
+    /// For each kind of `Marks`, an index in `secret_paths_`.
+    std::uint32_t secret_paths[2]{};
     bool is_whole_text = false;
     bool is_login = false;
     /// Whether the part is a login, or one flows into it.
@@ -155,7 +161,7 @@ class SecretGraph {
   };
 
   [[nodiscard]] const std::vector<Path>& secret_paths(Part part, Marks marks) const noexcept {
-    return parts_[part].secret_paths[static_cast<std::size_t>(marks)];
+    return secret_paths_[parts_[part].secret_paths[static_cast<std::size_t>(marks)]];
   }
 
   [[nodiscard]] bool is_whole(Part part, Marks marks) const noexcept {
@@ -174,28 +180,28 @@ class SecretGraph {
       reached.pop_back();
       if (std::exchange(parts_[part].has_login, true)) continue;
       if (parts_[part].fills_placeholders) mark(part);
-      for (const Part user : parts_[part].users) reached.push_back(user);
+      links_.for_each_to(part, [&](Part user) { reached.push_back(user); });
     }
   }
 
   /// Passes on the `secret` path of a value to one of its parts.
-  void follow(const Link& link, const Path& secret, Marks marks) {
-    if (std::optional<Path> path = path_behind(link, secret))
-      pending_.push_back({link.part, std::move(*path), marks});
+  void follow(Part used, const Link& link, const Path& secret, Marks marks) {
+    if (auto path = path_behind(link, secret)) pending_.push_back({used, std::move(*path), marks});
   }
 
   /// Translates a path in a value to the path in one of its parts, if it leads into that part.
   static std::optional<Path> path_behind(const Link& link, const Path& secret) {
+    const Path& own = *link.path;
     const bool is_any = !secret.empty() && secret[0] == any_key;
     if (link.role == Role::member && !secret.empty() &&
-        (secret[0] == own_keys) != (link.path[0] == own_keys))
+        (secret[0] == own_keys) != (own[0] == own_keys))
       return std::nullopt;
-    if (link.role == Role::member && !secret.empty() && !is_any && link.path[0] != any_key &&
-        link.path[0] != secret[0])
+    if (link.role == Role::member && !secret.empty() && !is_any && own[0] != any_key &&
+        own[0] != secret[0])
       return std::nullopt;
     // A path has no step for a numeric index, so a list takes only a computed one.
     const bool takes_step = link.role == Role::member || (link.role == Role::element && is_any);
-    Path path = link.role == Role::source ? link.path : Path();
+    Path path = link.role == Role::source ? own : Path();
     for (std::size_t i = takes_step ? 1 : 0;
          link.role != Role::operand && i < secret.size() && path.size() < longest_path; ++i)
       path.push_back(secret[i]);
@@ -206,19 +212,28 @@ class SecretGraph {
     while (!pending_.empty()) {
       Mark next = std::move(pending_.back());
       pending_.pop_back();
+      auto& list = parts_[next.part].secret_paths[static_cast<std::size_t>(next.marks)];
+      if (list == 0) list = node_size(secret_paths_.size());
       std::vector<Path>& known =
-          parts_[next.part].secret_paths[static_cast<std::size_t>(next.marks)];
+          list == secret_paths_.size() ? secret_paths_.emplace_back() : secret_paths_[list];
       if (is_whole(next.part, next.marks) || std::ranges::count(known, next.path) != 0) continue;
-      if (const Node& node = parts_[next.part]; known.empty() && node.is_whole_text) {
-        texts_.add(node.text);
-        if (!SecretFilter::is_like_name(node.text)) unusual_texts_.add(node.text);
+      if (known.empty() && parts_[next.part].is_whole_text) {
+        texts_.add(text_of(next.part));
+        if (!SecretFilter::is_like_name(text_of(next.part))) unusual_texts_.add(text_of(next.part));
       }
       known.push_back(known.size() == most_paths ? Path() : std::move(next.path));
-      for (const Link& each : parts_[next.part].links) follow(each, known.back(), next.marks);
+      links_.for_each_from(next.part, [&](Part used, const Link& link) {
+        follow(used, link, known.back(), next.marks);
+      });
     }
   }
 
-  std::vector<Node> parts_{};
+  PlainArray<Node> parts_{};
+  EdgeLists<Link> links_{};
+  std::set<Path> paths_{};
+  /// The first is empty, and is that of all parts without a mark.
+  std::vector<std::vector<Path>> secret_paths_ = std::vector<std::vector<Path>>(1);
+  std::string letters_{};
   std::vector<Mark> pending_{};
   SecretFilter texts_{};
   SecretFilter unusual_texts_{};

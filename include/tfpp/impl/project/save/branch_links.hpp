@@ -36,7 +36,8 @@ class BranchLinks {
     const MoveFinder finder(branch, after_,
                             {.implied = MoveGraph::Implied::ignored, .given_up = given_up_});
     for (const ProposedMove& move : proposals_of(finder))
-      guesses_.emplace(statements_of({RecordedMove{move}}).front(), move);
+      guesses_.emplace(
+          statements_of({RecordedMove{static_cast<const SuggestedMove&>(move)}}).front(), move);
     stated_.insert(branch.declarations().moves.begin(), branch.declarations().moves.end());
     for (const MoveStatement& move : finder.added_after(branch.declarations().moves)) {
       if (expired.contains(move)) continue;

@@ -65,6 +65,18 @@ class FolderSecrets {
     add_manifest(real);
   }
 
+  /// Says that the documents of the next report hold all of these files, so that they need not be
+  /// read again.
+  void expect_shown(const std::vector<std::string>& files) {
+    shown_files_.clear();
+    for (const std::string& file : files) {
+      const std::filesystem::path path = filesystem_path(file);
+      shown_files_.insert(
+          joined({PathText(real_path((path.parent_path() / ".").lexically_normal())), "/",
+                  PathText(path.filename())}));
+    }
+  }
+
   /// Returns the report on two versions of the file at `path`, without their secrets. It is empty
   /// if they are equal.
   Report report(const std::string& path, const Document& before, const Document& after,
@@ -172,7 +184,8 @@ class FolderSecrets {
       pending_.pop_back();
       system::for_each_entry(folder, [&](std::string_view name) {
         const std::string path = joined({folder, name});
-        if (FileName(name).is_configuration() && system::type_of(path) != system::FileType::other)
+        if (FileName(name).is_configuration() && !shown_files_.contains(path) &&
+            system::type_of(path) != system::FileType::other)
           add_file(path, load_file(path).partial());
       });
     }
@@ -191,6 +204,7 @@ class FolderSecrets {
   std::map<std::string, std::unique_ptr<FolderSecrets>> installed_{};
   /// For such a result, the sources that lead to it. They may form a cycle.
   std::set<std::string, std::less<>> callers_{};
+  std::set<std::string> shown_files_{};
   std::set<std::string> seen_{};
   std::vector<std::string> pending_{};
 };

@@ -16,6 +16,15 @@
 
 namespace tfpp::detail {
 
+/// Returns whether a header, variable or parameter in the settings of a backend may hold a secret.
+/// That decides what a reader of the state copies, so these words must not change.
+inline bool names_secret_in_backend(std::string_view name) {
+  const std::string lower = in_lowercase(name);
+  for (const auto* word : {"auth", "cookie", "credential", "key", "pass", "secret", "token"})
+    if (lower.find(word) != std::string::npos) return true;
+  return false;
+}
+
 /// The parts of `scheme://user@host/path?query`. The scheme is optional.
 struct UrlParts {
   explicit UrlParts(std::string_view text) {
