@@ -3,6 +3,7 @@
 
 #include "measure_load.hpp"
 #include "workload_tfpp.hpp"
+#include <tfpp/write_hcl.hpp>
 
 #include <cstddef>
 #include <filesystem>

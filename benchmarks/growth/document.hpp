@@ -234,6 +234,33 @@ inline Seconds render_logic(int count) {
   });
 }
 
+inline Seconds time_report(const tfpp::Document& before, const tfpp::Document& after) {
+  return timed([&] { require(diff(before, after).text().starts_with('~')); });
+}
+
+/// Times the report on small blocks that refer to each other, of which one in ten changes.
+inline Seconds report_few_changes(int count) {
+  const auto version = [&](int size) {
+    tfpp::Document document;
+    for (int i = 0; i < count; ++i) {
+      document.add(tfpp::Resource("t", numbered("r#", i))
+                       .set("size", i % 10 == 0 ? size : 0)
+                       .set("peer", tfpp::expr(numbered("t.r#.id", i / 2))));
+    }
+    return document;
+  };
+  return time_report(version(1), version(2));
+}
+
+/// Times the report on one changed member of the JSON in a string.
+inline Seconds report_on_json_string(int count) {
+  const std::string panels = series(R"({"id": #, "targets": [{"expr": "up"}]},)", count);
+  const auto version = [&](const char* last) {
+    return tfpp::Document().add(tfpp::Resource("t", "r").set("json", "[" + panels + last));
+  };
+  return time_report(version(R"({"y": 1}])"), version(R"({"y": 2}])"));
+}
+
 inline Comparisons document_comparisons() {
   return {
       linear("document/set_arguments", set_arguments, 100'000),
@@ -254,6 +281,8 @@ inline Comparisons document_comparisons() {
        [] { return fill_template(4'000); }, 2},
       linear("document/compare_reordered_blocks", compare_reordered_blocks, 10'000),
       linear("document/report_many_changes", report_many_changes, 2'000),
+      linear("document/report_few_changes", report_few_changes, 10'000),
+      linear("document/report_on_json_string", report_on_json_string, 10'000),
       linear("document/report_shared_changes", report_shared_changes, 2'000),
       linear("document/compare_reordered_locals", compare_reordered_locals, 20'000),
       linear("document/mixed_blocks_of_one_type", mixed_blocks_of_one_type, 3'000),

@@ -8,7 +8,6 @@
 #include <tfpp/document.hpp>
 #include <tfpp/file_kind.hpp>
 #include <tfpp/save.hpp>
-#include <tfpp/write_hcl.hpp>
 #include <tfpp/write_options.hpp>
 
 #include <optional>
@@ -39,7 +38,7 @@ struct LoadOptions {
   /// Provider schemas that decide which properties are nested blocks, and so where `"//"` is a
   /// comment. The document keeps a copy for `check` and `Layout::as_loaded`. The text is read
   /// twice, because a block's provider may be declared after it.
-  const Schemas* schemas = nullptr;
+  SchemasOption schemas{};
   /// The syntax of the text. By default, it is inferred from the name, and is JSON without one.
   std::optional<Syntax> syntax{};
 };
@@ -124,13 +123,12 @@ namespace detail {
 /// Loads a text with the target and schemas that `source` records.
 Loaded load_source(Source&& source, FileKind kind, bool is_override);
 
-/// Like `load`, but applies the built-in provider's schema even if `options.schemas` is null.
-Loaded load_with_schemas(std::string text, const LoadOptions& options);
-/// The rest of `load_with_schemas`, for a text that has been loaded without them.
-Loaded apply_schemas(Loaded first, const LoadOptions& options);
+/// Finishes a load whose document has just been given schemas.
+/// @param is_described whether they describe any of its blocks
+Loaded apply_schemas(Loaded first, bool is_described, const LoadOptions& options);
 
 /// Like `load`, for a text in JSON. A header-only caller does not compile the native loader.
-Loaded load_json(std::string text, const LoadOptions& options, const SchemasOption& schemas);
+Loaded load_json(std::string text, const LoadOptions& options);
 
 }  // namespace detail
 

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "operation_state.hpp"
+#include <tfpp/write_hcl.hpp>
 
 #include <cstddef>
 #include <optional>

@@ -9,6 +9,7 @@
 #include <tfpp/access.hpp>
 #include <tfpp/api/terraform/program.hpp>
 #include <tfpp/scope.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>

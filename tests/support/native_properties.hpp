@@ -6,6 +6,7 @@
 #include <tfpp/edit.hpp>
 #include <tfpp/rewrite.hpp>
 #include <tfpp/tfpp.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <cstdint>
 #include <random>

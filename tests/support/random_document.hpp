@@ -5,6 +5,7 @@
 #include "random_parts.hpp"
 #include <tfpp/load.hpp>
 #include <tfpp/tfpp.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <cstddef>
 #include <string>

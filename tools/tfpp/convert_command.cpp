@@ -7,6 +7,7 @@
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/base/shell_word.hpp>
 #include <tfpp/impl/document/write/block_check.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <algorithm>
 #include <cstddef>

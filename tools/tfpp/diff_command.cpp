@@ -115,17 +115,19 @@ using tfpp::detail::Report;
 Report changes_between(const tfpp::Document& before, const tfpp::Document& after,
                        Comparison& options) {
   // A comment that has only moved gets a note, and scripts rely on the exit code staying 0.
-  if (equal(before, after, options) ||
-      equal(with_comments_on_blocks(before), with_comments_on_blocks(after), options))
+  if (equal(before, after, {.comments = false, .schemas = options.schemas}) &&
+      (equal(before, after, options) ||
+       equal(with_comments_on_blocks(before), with_comments_on_blocks(after), options)))
     return {};
   if (options.only_addresses) return {{.text = address_lines(diff(before, after, options))}};
   const auto compare = [&](const tfpp::Document& a, const tfpp::Document& b, bool with_comments) {
     if (options.shows_secrets)
       return tfpp::detail::unscreened_changes(a, b, {.with_comments = with_comments}).report;
-    Report report = options.secrets.report(options.path, a, b, with_comments);
+    const tfpp::detail::ComparedFiles files{{{&a, &b}}};
+    Report report = options.secrets.report(options.path, files, with_comments);
     const std::string lines = report_lines(report);
     if (lines.find(tfpp::detail::hidden_text) != std::string::npos &&
-        lines != report_lines(options.declared_secrets.report(options.path, a, b, with_comments)))
+        lines != report_lines(options.declared_secrets.report(options.path, files, with_comments)))
       options.hides_undeclared_inputs = true;
     return report;
   };
@@ -306,7 +308,7 @@ class TreeComparison {
   void add_configuration(Report changes, const std::string& name) {
     const std::size_t first = report_.size();
     if (name.empty()) {
-      report_.insert(report_.end(), changes.begin(), changes.end());
+      for (tfpp::detail::ReportedFile& file : changes) report_.push_back(std::move(file));
       return;
     }
     add_file_report(report_, name, std::move(changes));

@@ -133,9 +133,11 @@ void remove_pairs(std::vector<LinePlace>& a, std::vector<LinePlace>& b,
 }  // namespace
 
 std::vector<std::string> moved_comments(const tfpp::Document& before, const tfpp::Document& after) {
+  LinePlaces::Places old = LinePlaces::of(before);
+  if (old.empty()) return {};
   LinePlaces::Places now = LinePlaces::of(after);
   std::set<std::string> notes;
-  for (auto& [line, from] : LinePlaces::of(before)) {
+  for (auto& [line, from] : old) {
     std::vector<LinePlace>& to = now[line];
     remove_pairs(from, to, &LinePlace::path);
     remove_pairs(from, to, &LinePlace::identity);

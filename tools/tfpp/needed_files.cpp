@@ -16,6 +16,7 @@
 #include <tfpp/impl/project/refactor/folder_entries.hpp>
 #include <tfpp/impl/project/refactor/path_pattern.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -80,16 +81,16 @@ class PathSearch {
         tfpp::grammar::has_word("local_file local_sensitive_file", at.block.label(0));
     const bool is_target =
         values_ && (name == "output_path" || (name == "filename" && is_local_file));
-    const bool takes_path =
-        is_target ||
-        tfpp::grammar::has_word(
-            "chart filename script scripts source source_dir source_file source_path working_dir",
-            name);
+    constexpr std::string_view path_names[] = {"chart",       "filename",    "script",
+                                               "scripts",     "source",      "source_dir",
+                                               "source_file", "source_path", "working_dir"};
+    const bool takes_path = is_target || std::ranges::count(path_names, name) != 0;
     const auto add_value = [&](const std::string& text) {
       if (is_source) return tfpp::detail::is_local_source(text) ? add(text, Use::call) : void();
       if (takes_path) add(text, is_target ? Use::write : Use::mention);
       add_words(text);
     };
+    if (!is_source && !takes_path && !may_have_path(at.value)) return;
     if (at.value.is_string()) return add_value(at.value.as_string());
     if (!at.value.is_expr()) return;
     tfpp::detail::with_syntax_of(at.value, false, [&](const tfpp::SyntaxTree& tree) {
@@ -97,6 +98,14 @@ class PathSearch {
         for (const std::string& text : patterns_of(tree.root())) add_value(text);
       tfpp::visit(tree.root(), [&](const SyntaxNode& node) { search(node); });
     });
+  }
+
+  /// Returns false if a value reads no file, and gets no slash from its text or a reference.
+  [[nodiscard]] bool may_have_path(const tfpp::ValueReader& value) const {
+    if (!value.is_string() && !value.is_expr()) return false;
+    const std::string_view text = tfpp::detail::node_of(value).text();
+    const auto has = [&](std::string_view part) { return text.find(part) != std::string::npos; };
+    return has("/") || has("\\") || has("file") || has("local") || (values_ && has("var"));
   }
 
   void search(const SyntaxNode& node) {

@@ -17,20 +17,22 @@ COMPILER = sys.argv[1] if len(sys.argv) > 1 else "g++"
 SEPARATE = "-DTFPP_SEPARATE_COMPILATION"
 
 # The lines of tfpp that a header reaches with separate compilation; for the others, beyond tfpp.hpp.
-LINES = {"tfpp": 12350, "typed": 1050, "verify": 860, "check": 2150, "testing": 2700, "plan": 2700, "project": 4100,
+LINES = {"tfpp": 12350, "typed": 1050, "verify": 860, "check": 1900, "testing": 2700, "plan": 2700, "project": 4100,
          "structs": 1600, "terraform": 4580}
 # Standard headers that no signature in the header needs.
 UNWANTED = {"tfpp": ["algorithm", "filesystem", "functional", "map", "memory", "ostream", "ranges"],
             "check": ["algorithm", "filesystem", "ranges"],
+            "testing": ["algorithm", "filesystem", "ranges"],
             "project": ["algorithm", "filesystem", "ranges"]}
 # The kilobytes of code in the unoptimized object of a program in benchmarks/compile.
 COMPILED_CODE = {"quickstart": 15, "verify": 8, "unit_test": 32}
-HEADER_ONLY_CODE = {"quickstart": 438, "verify": 2050}
+HEADER_ONLY_CODE = {"quickstart": 438, "verify": 1600}
 # The functions in such an object. Names that share their code, as constructors do, count once.
-HEADER_ONLY_FUNCTIONS = {"no_calls": 150, "predicate": 13250}
+HEADER_ONLY_FUNCTIONS = {"no_calls": 150, "compare": 10900, "predicate": 12100}
 # What a header-only program must not compile, because it does not call it.
 UNCALLED = {"quickstart": ["Loader", "Evaluator", "HclWriter"],
             "verify": ["BodyParser", "HclLoader", "Evaluator", "DataParser"],
+            "compare": ["BuiltInSchema", "Conformer", "HclWriter"],
             "predicate": ["HclLoader", "ModuleScope", "ModuleFolders"]}
 
 

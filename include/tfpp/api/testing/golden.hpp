@@ -4,8 +4,6 @@
 #include <tfpp/api/testing/subject.hpp>
 #include <tfpp/write_options.hpp>
 
-#include <filesystem>
-
 namespace tfpp::testing {
 /// Passes if the text of `subject` equals the file at `path`, byte for byte. The file's extension
 /// selects JSON or HCL. The failure message shows the `diff`, or the first differing line if only
@@ -17,7 +15,7 @@ namespace tfpp::testing {
 /// instead. Updating is disabled when `CI` is set. The values `0` and `false` count as unset.
 ///
 /// A project, root or local module must consist of one document; see `Project::is_current`.
-Verdict matches_golden(const Subject& subject, const std::filesystem::path& path,
+Verdict matches_golden(const Subject& subject, const PathText& path,
                        const WriteOptions& options = {});
 
 }  // namespace tfpp::testing

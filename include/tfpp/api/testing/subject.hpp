@@ -6,8 +6,6 @@
 #include <tfpp/impl/document/model/holder.hpp>
 #include <tfpp/load_directory.hpp>
 
-#include <concepts>
-#include <filesystem>
 #include <memory>
 #include <optional>
 #include <string>
@@ -40,7 +38,8 @@ class Subject {
   Subject(const Document& document);
   Subject(const Loaded& loaded);
   Subject(const LoadedDirectory& directory);
-  template <std::same_as<std::filesystem::path> Path>
+  template <class Path>
+  requires requires(const Path& path) { path.generic_u8string(); }
   Subject(const Path& path) : Subject(OnDisk(), PathText(path)) {}
   template <detail::Holder H>
   Subject(const H& holder)

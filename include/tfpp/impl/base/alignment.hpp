@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/plain_array.hpp>
+
 #include <cstddef>
 #include <cstdint>
 #include <vector>
@@ -130,7 +132,7 @@ class Alignment {
   static void match_longest(Matches& matches, std::size_t first, std::size_t rows,
                             std::size_t columns, const Same& same) {
     const std::size_t width = columns + 1;
-    std::vector<std::uint16_t> longest((rows + 1) * width, 0);
+    PlainArray<std::uint16_t> longest((rows + 1) * width, 0);
     std::vector<bool> equal(rows * columns, false);
     for (std::size_t i = rows; i-- != 0;) {
       for (std::size_t j = columns; j-- != 0;) {

@@ -4,6 +4,7 @@
 #include <tfpp/impl/base/alignment.hpp>
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 
 #include <cstddef>
@@ -185,7 +186,7 @@ class AlikePairs {
   }
 
   std::size_t old_count_;
-  std::vector<double> weights_;
+  LeanVector<double> weights_;
   PlainArray<Owned> owned_{};
   PlainArray<Pair> shares_{};
 };

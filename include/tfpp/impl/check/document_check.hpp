@@ -11,10 +11,12 @@
 #include <tfpp/impl/check/rule_selection.hpp>
 #include <tfpp/impl/document/model/load_record.hpp>
 #include <tfpp/impl/files/load/loss.hpp>
+#include <tfpp/impl/files/schema/bound_schemas.hpp>
 #include <tfpp/impl/meaning/edit/rewriter.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/rewrite.hpp>
 #include <tfpp/save.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <optional>
 #include <set>
@@ -35,7 +37,7 @@ class DocumentCheck {
 
   [[nodiscard]] Diagnostics run() {
     try {
-      if (is_result_of_load()) return check_result(apply_schemas({document_, {}}, load_options()));
+      if (is_result_of_load()) return check_result(with_schemas({document_, {}}));
       return check_text(text_in_syntax(
           document_, {.layout = Layout::as_loaded, .target = target_, .override_file = true},
           source_.syntax));
@@ -55,8 +57,15 @@ class DocumentCheck {
     options.kind = document_.kind();
     options.syntax = source_.syntax;
     options.target = target_;
-    options.schemas = options_.schemas != nullptr ? options_.schemas : supplied_schemas(document_);
     return options;
+  }
+
+  /// Applies the built-in provider's schema even if there are no others.
+  [[nodiscard]] Loaded with_schemas(Loaded first) const {
+    const bool is_described =
+        bind_schemas(first.partial(),
+                     options_.schemas != nullptr ? options_.schemas : supplied_schemas(document_));
+    return apply_schemas(std::move(first), is_described, load_options());
   }
 
   /// Returns whether loading the document's text without schemas would give just this document, and
@@ -77,7 +86,7 @@ class DocumentCheck {
 
   [[nodiscard]] Diagnostics check_text(std::string text) {
     const bool is_original = source_.is_loaded && source_.has_errors && text == source_.text;
-    const Loaded loaded = load_with_schemas(std::move(text), load_options());
+    const Loaded loaded = with_schemas(load(std::move(text), load_options()));
     // The text has no trace of what an added document has lost.
     if (!is_original && !source_.loss.empty() && DocumentAccess::loss(loaded.partial()).empty())
       return loss_diagnostics(source_.loss);

@@ -8,6 +8,7 @@
 #include <tfpp/impl/check/directory_check.hpp>
 #include <tfpp/impl/files/load/loss.hpp>
 #include <tfpp/rewrite.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <algorithm>
 #include <cstddef>

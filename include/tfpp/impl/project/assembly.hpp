@@ -15,6 +15,7 @@
 #include <tfpp/impl/project/states/remote_state.hpp>
 #include <tfpp/rewrite.hpp>
 #include <tfpp/source_map.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/error.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/base/text/normalization.hpp>
 #include <tfpp/impl/base/utf8.hpp>
 
@@ -42,7 +43,7 @@ inline std::string checked_path(std::string_view path) {
 /// Returns the same key for paths that some file systems treat as one: those that differ in how
 /// accents are encoded, or in the case of Latin, Greek or Cyrillic letters.
 inline std::string folded_path(std::string_view path) {
-  std::vector<text::Decomposed> codes;
+  LeanVector<text::Decomposed> codes;
   for (std::size_t at = 0; at < path.size();) {
     const text::CodePoint next = text::decode_utf8(path, at);
     text::decompose(codes, next.length == 0 ? static_cast<unsigned char>(path[at]) : next.value);

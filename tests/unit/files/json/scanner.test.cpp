@@ -101,7 +101,7 @@ BOOST_AUTO_TEST_CASE(accepts_a_harmless_hidden_quote) {
 }
 
 BOOST_AUTO_TEST_CASE(locates_the_cause_of_an_error) {
-  const auto cause = [](std::string_view text) { return scan_json(text).problems.at(0).mistake; };
+  const auto cause = [](std::string_view text) { return scan_json(text).problems[0].mistake; };
   BOOST_TEST(cause("{\"a\":1 \"b\":2}") == 7U);
   BOOST_TEST(cause("[1}  ]") == 2U);
   BOOST_TEST(cause("[1:2]") == 2U);

@@ -4,6 +4,7 @@
 #include <tfpp/compare.hpp>
 #include <tfpp/load_directory.hpp>
 #include <tfpp/tfpp.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -7,6 +7,7 @@
 #include <tfpp/plan.hpp>
 #include <tfpp/rewrite.hpp>
 #include <tfpp/testing.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <boost/test/unit_test.hpp>
 

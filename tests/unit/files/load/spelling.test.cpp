@@ -4,6 +4,7 @@
 #include <tfpp/rewrite.hpp>
 #include <tfpp/schema.hpp>
 #include <tfpp/tfpp.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -3,6 +3,7 @@
 #include <tfpp/edit.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/tfpp.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -322,6 +322,39 @@ BOOST_AUTO_TEST_CASE(a_dynamic_block_is_named_so_next_to_a_plain_one) {
              "~ t.r\n    ~ dynamic.rule[1].for_each: var.a -> var.b\n");
 }
 
+BOOST_AUTO_TEST_CASE(large_json_in_a_string_gets_the_same_report_as_small_json) {
+  const auto json = [](std::size_t padding, const std::string& panels) {
+    return "<<END\n{\"pad\": \"" + std::string(padding, 'x') + R"(", "panels": [)" + panels +
+           "]}\nEND";
+  };
+  const std::string first = R"({"id": 1, "at": {"x": 1, "y": [2, 3]}})";
+  const std::string second = R"({"id": 2, "title": "cpu", "env": {"passwords": ["hunter22"]}})";
+  const std::vector<std::string> versions{
+      first + ", " + second,
+      second + ", " + first,
+      R"({"id": 1, "at": {"x": 1, "y": [2, 4]}}, )" + second,
+      R"({"id": 1, "at": [{"x": 1}, {"//": "x"}]}, {"id": 3, "run": "a\nb", "on": [true]})",
+      first + R"(, {"id": 2, "title": "cpu", "env": {"passwords": ["hunter23"]}})",
+      first};
+  for (const std::string& before : versions) {
+    for (const std::string& after : versions) {
+      const std::string large = between(json(70'000, before), json(70'000, after)).text();
+      BOOST_TEST(large == between(json(1, before), json(1, after)).text());
+      BOOST_TEST(!has(large, "hunter2"), large);
+    }
+  }
+  BOOST_TEST(has(inside(json(70'000, versions[0]), json(70'000, versions[2])),
+                 "~ panels[0].at.y[1]: 3 -> 4"));
+}
+
+BOOST_AUTO_TEST_CASE(an_unchanged_block_makes_a_changed_value_secret) {
+  const auto with = [](const std::string& pin) {
+    return "locals { pin = \"" + pin + "\" }\n" + resource("r", "password = local.pin");
+  };
+  BOOST_TEST(between_files(with("first-1"), with("second-2")).text() ==
+             "~ local.pin: (sensitive value) -> (sensitive value)\n");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace report_tests

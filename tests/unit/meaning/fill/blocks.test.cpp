@@ -3,6 +3,7 @@
 #include "unit/meaning/fill/rendering.hpp"
 #include <tfpp/check.hpp>
 #include <tfpp/scope.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "unit/meaning/fill/rendering.hpp"
 #include <tfpp/scope.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -3,6 +3,7 @@
 // describes their forms.
 #include "unit/meaning/fill/rendering.hpp"
 #include <tfpp/access.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -8,6 +8,7 @@
 #include <tfpp/schema.hpp>
 #include <tfpp/testing.hpp>
 #include <tfpp/tfpp.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <boost/test/unit_test.hpp>
 

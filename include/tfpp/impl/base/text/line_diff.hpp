@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/alignment.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/base/text/lines.hpp>
 
 #include <algorithm>
@@ -50,7 +51,7 @@ class LineDiff {
   [[nodiscard]] const Lines& before() const noexcept { return before_; }
   [[nodiscard]] const Lines& after() const noexcept { return after_; }
   /// Returns the changes in order. The first starts at the first line that differs.
-  [[nodiscard]] const std::vector<LineChange>& changes() const noexcept { return changes_; }
+  [[nodiscard]] const LeanVector<LineChange>& changes() const noexcept { return changes_; }
 
   /// Returns the hunks of the unified format, which `patch` reads, without the two file names.
   [[nodiscard]] std::string unified() const {
@@ -146,7 +147,7 @@ class LineDiff {
 
   Lines before_;
   Lines after_;
-  std::vector<LineChange> changes_{};
+  LeanVector<LineChange> changes_{};
   /// The first lines that are neither paired nor part of a change.
   std::size_t next_old_ = 0;
   std::size_t next_new_ = 0;

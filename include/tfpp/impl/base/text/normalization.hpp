@@ -5,6 +5,7 @@
 // See https://www.unicode.org/reports/tr15/
 
 #include <tfpp/impl/base/compiler.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/base/text/code_point.hpp>
 #include <tfpp/impl/base/text/tables/normalization_table.hpp>
@@ -17,7 +18,6 @@
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail::text {
 
@@ -62,7 +62,7 @@ struct Decomposed {
   std::uint32_t combining_class = 0;
 };
 
-inline void decompose(std::vector<Decomposed>& out, std::uint32_t code) {
+inline void decompose(LeanVector<Decomposed>& out, std::uint32_t code) {
   if (code - Hangul::syllables < Hangul::syllable_count) {
     const std::uint32_t index = code - Hangul::syllables;
     const std::uint32_t tail = index % Hangul::tail_count;
@@ -117,7 +117,7 @@ TFPP_HIDDEN inline std::uint32_t compose(std::uint32_t first, std::uint32_t seco
 }
 
 /// Composes canonically ordered code points in place and returns the new length.
-inline std::size_t compose(std::vector<Decomposed>& codes) {
+inline std::size_t compose(LeanVector<Decomposed>& codes) {
   std::size_t size = 0;
   std::size_t starter = 0;
   bool has_starter = false;
@@ -152,7 +152,7 @@ constexpr bool is_surely_normal(std::string_view text) noexcept {
 }
 
 /// Orders and composes a letter and its marks, and moves them to `out`.
-inline void move_composed(std::vector<Decomposed>& codes, std::string& out) {
+inline void move_composed(LeanVector<Decomposed>& codes, std::string& out) {
   for (std::size_t i = 1; i < codes.size(); ++i) {
     const std::uint32_t own = codes[i].combining_class;
     for (std::size_t at = i; own != 0 && at != 0 && codes[at - 1].combining_class > own; --at)
@@ -171,7 +171,7 @@ inline std::string normalize(std::string_view text) {
   if (is_surely_normal(text)) return std::string(text);
   constexpr std::size_t max_marks = 30;
   std::string out;
-  std::vector<Decomposed> codes;
+  LeanVector<Decomposed> codes;
   std::size_t marks = 0;
   for (std::size_t at = 0; at < text.size();) {
     // All but the last character of a run of ASCII stay as they are.

@@ -12,6 +12,7 @@
 #include <tfpp/impl/meaning/compare/secret_changes.hpp>
 #include <tfpp/impl/meaning/secrets/secret_index.hpp>
 #include <tfpp/save.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <cstddef>
 #include <filesystem>
@@ -32,7 +33,7 @@ inline bool is_env_flag_set(const char* variable) {
 /// Compares a document's text with a file, and updates the file on request.
 class GoldenFile {
  public:
-  explicit GoldenFile(const std::filesystem::path& path) : path_(PathText(path)) {
+  explicit GoldenFile(const PathText& path) : path_(path) {
     expected_ = read_file(path_, error_);
   }
 
@@ -110,7 +111,7 @@ class GoldenFile {
 
 namespace testing {
 
-TFPP_INLINE Verdict matches_golden(const Subject& subject, const std::filesystem::path& path,
+TFPP_INLINE Verdict matches_golden(const Subject& subject, const PathText& path,
                                    const WriteOptions& options) {
   if (!subject.problem().empty()) return testing::Verdict::cannot_tell(subject.problem());
   const Document* document = &subject.document();

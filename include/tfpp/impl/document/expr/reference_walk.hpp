@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/api/syntax/tree.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 
 #include <cstddef>
 #include <span>
@@ -85,7 +86,7 @@ class ReferenceWalk {
   const SyntaxTree& tree_;
   std::vector<std::string_view> scope_;
   const Found& found_;
-  std::vector<Task> tasks_{};
+  LeanVector<Task> tasks_{};
 };
 
 template <class Found>

@@ -7,6 +7,7 @@
 #include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/impl/document/model/comment_lines.hpp>
 #include <tfpp/impl/document/write/hcl_strings.hpp>
+#include <tfpp/impl/document/write/tall_values.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/impl/language/hcl/spacing.hpp>
 #include <tfpp/impl/language/syntax/parser.hpp>
@@ -116,12 +117,6 @@ class HclValueWriter {
     out_.advance(out + text.size());
   }
   TFPP_ALWAYS_INLINE void new_line() { append_line_break(out_, margin_); }
-
-  /// Returns whether a value gets one line for each element.
-  static bool is_tall(ValueRef value) noexcept {
-    if (value.is_object()) return !value.empty();
-    return value.is_list() && (value.depth() > 1 || value.byte_size() > 104);
-  }
 
  private:
   // Names.

@@ -132,7 +132,7 @@ TFPP_FLATTEN TFPP_INLINE void HclWriter::push_entries(Items items, CommentRef* c
     if (const ArgumentRef argument = item.as_argument()) {
       const bool is_blocks = assumed.contains(argument);
       entries_.push_back({next.items, item, is_blocks ? Tag::block : Tag::argument,
-                          !is_blocks && !HclValueWriter::is_tall(argument.value()), false,
+                          !is_blocks && !is_tall(argument.value()), false,
                           static_cast<std::uint32_t>(argument.name().size())});
     } else if (closing != nullptr && !*closing && is_comment_on(item, Attachment::closing_brace)) {
       *closing = item.as_comment();
@@ -148,7 +148,7 @@ TFPP_INLINE ItemRef HclWriter::after_plain_run(Items items, std::uint32_t& width
   while (each != items.end() && (*each).tag() == Tag::argument) {
     const ArgumentRef argument = (*each).as_argument();
     const ValueRef value = argument.value();
-    if (value.is_compound() && (value.is_object() || HclValueWriter::is_tall(value))) break;
+    if (value.is_compound() && (value.is_object() || is_tall(value))) break;
     auto next = each;
     if (++next != items.end() && (*next).tag() == Tag::comment) break;
     const std::size_t size = argument.name().size();

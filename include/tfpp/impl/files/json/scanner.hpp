@@ -12,12 +12,12 @@
 // Follows https://github.com/hashicorp/hcl/blob/main/json/parser.go
 
 #include <tfpp/api/diagnostic/finding.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 
 #include <cstddef>
 #include <cstdint>
 #include <string_view>
-#include <vector>
 
 namespace tfpp::detail {
 
@@ -54,7 +54,7 @@ struct JsonScan {
   /// The tokens before the first error, one per event of `boost::json::basic_parser`.
   PlainArray<JsonToken> tokens{};
   /// The errors, in the order in which Terraform finds them.
-  std::vector<JsonProblem> problems{};
+  LeanVector<JsonProblem> problems{};
 };
 
 /// Limits the errors per text. Terraform reports one for every unclosed bracket.

@@ -51,8 +51,8 @@ class DirectoryLoader {
   /// Loads the files of a directory again, now that the providers of its blocks are known. Each
   /// file keeps its target unless the options have one.
   void add_with_schemas(const LoadedDirectory& directory) {
-    schemas_ =
-        std::make_shared<ModuleSchemas>(directory.partial(), options_.schemas, options_.target);
+    schemas_ = std::make_shared<ModuleSchemas>(directory.partial(), options_.schemas.get(),
+                                               options_.target);
     for (const Diagnostic& diagnostic : directory.diagnostics()) {
       if (diagnostic.violates(rules::unreadable_file, rules::unreadable_folder) ||
           (diagnostic.violates(rules::ignored_file) && !is_terraform(options_.target)))
@@ -94,7 +94,7 @@ class DirectoryLoader {
   /// @pre `is_native()`
   LoadedDirectory finish_with_schemas(std::string path) && {
     Document module = assembled();
-    schemas_ = std::make_shared<ModuleSchemas>(module, options_.schemas, options_.target);
+    schemas_ = std::make_shared<ModuleSchemas>(module, options_.schemas.get(), options_.target);
     for (LoadedFile& file : files_) {
       if (file.document.kind() == FileKind::query) schemas_->add_blocks(file.document);
       set_schemas(DocumentAccess::source(file.document), schemas_);

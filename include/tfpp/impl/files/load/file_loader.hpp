@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/diagnostic.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/base/utf8.hpp>
 #include <tfpp/impl/document/write/block_check.hpp>
 #include <tfpp/impl/files/json/handler.hpp>
@@ -20,7 +21,6 @@
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 
@@ -194,7 +194,7 @@ class FileLoader {
   Document& document_;
   /// Set if the text is one value instead of a file.
   std::optional<grammar::Reading> value_reading_{};
-  std::vector<LoadProblem> findings_{};
+  LeanVector<LoadProblem> findings_{};
   boost::system::error_code error_{};
   /// The last token that the parser delivered.
   TokenIndex stopped_at_ = no_token;

@@ -22,7 +22,7 @@ class ForeignDocument {
   TFPP_COLD void report(LoadReporter& reporter) const {
     const std::string_view format = description();
     if (format.empty()) return;
-    std::erase_if(reporter.findings(), [](const LoadProblem& finding) {
+    reporter.findings().erase_if([](const LoadProblem& finding) {
       return finding.violates(rules::unknown_property) && finding.block == LoadProblem::no_offset;
     });
     reporter.add({rules::not_a_configuration, joined({"This is ", format, ", not a configuration"}),

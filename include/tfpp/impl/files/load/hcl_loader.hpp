@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/document/model/comment_slots.hpp>
 #include <tfpp/impl/document/model/unlisted_blocks.hpp>
-#include <tfpp/impl/document/write/hcl_value_writer.hpp>
+#include <tfpp/impl/document/write/tall_values.hpp>
 #include <tfpp/impl/files/load/block_loader.hpp>
 #include <tfpp/impl/files/load/hcl_value_loader.hpp>
 #include <tfpp/impl/files/load/node_encoder.hpp>
@@ -15,7 +16,6 @@
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 
@@ -114,17 +114,17 @@ class HclLoader {
   [[nodiscard]] bool has_dropped_text() const noexcept { return has_dropped_text_; }
 
   /// Returns the findings. Those that a syntax error may have caused are left out.
-  [[nodiscard]] std::vector<LoadProblem> finish(const PlainArray<SyntaxProblem>& errors) {
+  [[nodiscard]] LeanVector<LoadProblem> finish(const PlainArray<SyntaxProblem>& errors) {
     append_comments_before(text_.size(), Attachment::none);
     leave_header();
     properties_.end_file();
     blocks_.end_file();
-    std::vector<LoadProblem> out = std::move(reporter_.findings());
+    LeanVector<LoadProblem> out = std::move(reporter_.findings());
     if (errors.empty()) return out;
     std::size_t damaged = 0;
     for (const BlockTree::Entry& entry : tree_of(state_.document()).entries())
       if (entry.origin <= errors.front().offset) damaged = entry.origin;
-    std::erase_if(out, [damaged](const LoadProblem& finding) { return finding.token >= damaged; });
+    out.erase_if([damaged](const LoadProblem& finding) { return finding.token >= damaged; });
     for (const SyntaxProblem& error : errors)
       out.push_back({native_syntax_finding(error), static_cast<TokenIndex>(error.offset), no_token,
                      0, error.length});
@@ -281,7 +281,7 @@ class HclLoader {
         span.end > safe_width && !has_line_break(text_.substr(span.end - safe_width, safe_width));
     const bool has_brackets =
         !source.starts_with('"') && source.find_first_of("[{") != std::string_view::npos;
-    const bool may_break = HclValueWriter::is_tall(value) || (is_long && has_brackets);
+    const bool may_break = is_tall(value) || (is_long && has_brackets);
     return may_break && !has_line_break(source) ? CommentOrigin::native_line
                                                 : CommentOrigin::native;
   }
@@ -351,7 +351,7 @@ class HclLoader {
 
   HclPlaces* all_places_;
   /// The part of `all_places_` that is being recorded.
-  std::vector<HclPlace>* places_;
+  LeanVector<HclPlace>* places_;
   PlainArray<OpenBlock> open_{};
   /// The number of open blocks that are not stored.
   std::size_t skipped_ = 0;

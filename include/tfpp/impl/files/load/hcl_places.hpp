@@ -2,11 +2,11 @@
 #pragma once
 
 #include <tfpp/document.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/language/hcl/text.hpp>
 
 #include <algorithm>
 #include <cstddef>
-#include <vector>
 
 namespace tfpp::detail {
 
@@ -23,13 +23,13 @@ struct HclPlace {
 /// The places of all nodes of a document, sorted by tape offset. Ordinary loading does not record
 /// them; `reload` does, and its tapes have the same offsets.
 struct HclPlaces {
-  std::vector<HclPlace> header{};
-  std::vector<HclPlace> blocks{};
+  LeanVector<HclPlace> header{};
+  LeanVector<HclPlace> blocks{};
 
   /// Returns the place of a node. The parts of a computed constant share its place. Logarithmic.
   [[nodiscard]] HclPlace of(const Document& document, NodeRef node) const {
     const bool is_in_header = header_of(document).holds(node);
-    const std::vector<HclPlace>& places = is_in_header ? header : blocks;
+    const LeanVector<HclPlace>& places = is_in_header ? header : blocks;
     const std::size_t at = (is_in_header ? header_of(document) : tape_of(document)).offset_of(node);
     const auto after = std::upper_bound(
         places.begin(), places.end(), at,

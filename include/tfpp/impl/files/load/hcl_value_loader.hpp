@@ -3,6 +3,7 @@
 
 #include <tfpp/api/expr/compare.hpp>
 #include <tfpp/impl/base/compiler.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/base/string_arena.hpp>
 #include <tfpp/impl/document/write/hcl_strings.hpp>
 #include <tfpp/impl/files/load/hcl_constants.hpp>
@@ -46,7 +47,7 @@ class HclValueLoader {
 
   /// Appends the value of the current property, and collects the comments in it.
   /// @param places receives the place of every node; may be null
-  void append_value(const HclArgument& argument, std::vector<HclPlace>* places) {
+  void append_value(const HclArgument& argument, LeanVector<HclPlace>* places) {
     argument_ = &argument;
     places_ = places;
     position_ = 0;
@@ -329,7 +330,7 @@ class HclValueLoader {
 
   // The current argument.
   const HclArgument* argument_ = nullptr;
-  std::vector<HclPlace>* places_ = nullptr;
+  LeanVector<HclPlace>* places_ = nullptr;
   /// The offset up to which comments have been collected.
   std::size_t done_ = 0;
   std::size_t position_ = 0;

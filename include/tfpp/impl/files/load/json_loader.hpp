@@ -12,6 +12,7 @@
 // Follows https://developer.hashicorp.com/terraform/language/syntax/json
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/document/write/generated_once.hpp>
 #include <tfpp/impl/files/load/block_loader.hpp>
@@ -24,7 +25,6 @@
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 
@@ -99,7 +99,7 @@ class JsonLoader {
   }
 
   /// Closes anything that a syntax error left open, and returns the findings.
-  [[nodiscard]] std::vector<LoadProblem> finish() {
+  [[nodiscard]] LeanVector<LoadProblem> finish() {
     drop_name_without_value();
     while (values_.in_value()) end_value();
     while (!brackets_.empty()) close();

@@ -2,10 +2,10 @@
 #pragma once
 
 #include <tfpp/impl/base/compiler.hpp>
+#include <tfpp/impl/base/lean_map.hpp>
 
 #include <cstddef>
 #include <mutex>
-#include <set>
 #include <string>
 
 namespace tfpp::detail {
@@ -17,7 +17,7 @@ TFPP_HIDDEN TFPP_NOINLINE inline const char* lasting_name(const std::string& nam
   constexpr std::size_t overhead = 96;
   struct Names {
     std::mutex mutex{};
-    std::set<std::string> all{};
+    LeanSet<std::string> all{};
     std::size_t bytes = 0;
   };
   if (name.empty()) return nullptr;

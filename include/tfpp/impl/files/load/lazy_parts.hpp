@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/files/load/problem.hpp>
 #include <tfpp/impl/files/load/state.hpp>
 
 #include <cstddef>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 
@@ -29,12 +29,11 @@ class LazyParts {
   }
 
   /// Drops or downgrades the findings of the top-level block that has just been completed.
-  void resolve(std::vector<LoadProblem>& findings) const {
+  void resolve(LeanVector<LoadProblem>& findings) const {
     const OpenBody& block = bodies_[1];
     if (findings.back().block != block.at) return;
     const Usage usage = usage_in(state_.tape().cursor<BlockRef>(block.at));
-    std::erase_if(findings,
-                  [&](const LoadProblem& finding) { return is_merged_away(finding, usage); });
+    findings.erase_if([&](const LoadProblem& finding) { return is_merged_away(finding, usage); });
 
     const bool is_resource = block.row == grammar::resource_block;
     // The provisioners of an override file's resource may be in another file.

@@ -7,7 +7,6 @@
 #include <tfpp/impl/files/load/file_loader.hpp>
 #include <tfpp/impl/files/load/parse_value.hpp>
 #include <tfpp/impl/files/load/reload.hpp>
-#include <tfpp/impl/files/schema/bound_schemas.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/load.hpp>
 
@@ -107,30 +106,26 @@ inline Loaded without_sensitive_excerpts(Loaded loaded) {
   return {std::move(loaded).partial(), std::move(screened)};
 }
 
-TFPP_INLINE Loaded apply_schemas(Loaded first, const LoadOptions& options) {
-  if (bind_schemas(first.partial(), options.schemas))
-    first = with_blocks_of_schemas(std::move(first), options);
+TFPP_INLINE Loaded apply_schemas(Loaded first, bool is_described, const LoadOptions& options) {
+  if (is_described) first = with_blocks_of_schemas(std::move(first), options);
   return without_sensitive_excerpts(std::move(first));
 }
 
-TFPP_INLINE Loaded load_with_schemas(std::string text, const LoadOptions& options) {
-  return apply_schemas(load_without_schemas(std::move(text), options, load_source), options);
+inline Loaded load_by(SourceLoader load, std::string&& text, const LoadOptions& options) {
+  if (options.schemas.get() == nullptr) return load_without_schemas(std::move(text), options, load);
+  Loaded first = load_without_schemas(std::move(text), options, load);
+  const bool is_described = Access::attach_to(options.schemas, first.partial());
+  return apply_schemas(std::move(first), is_described, options);
 }
 
-TFPP_INLINE Loaded load_json(std::string text, const LoadOptions& options,
-                             const SchemasOption& schemas) {
-  Loaded first = load_without_schemas(std::move(text), options, load_json_source);
-  if (schemas.get() == nullptr) return first;
-  if (Access::attach_to(schemas, first.partial()))
-    first = with_blocks_of_schemas(std::move(first), options);
-  return without_sensitive_excerpts(std::move(first));
+TFPP_INLINE Loaded load_json(std::string text, const LoadOptions& options) {
+  return load_by(load_json_source, std::move(text), options);
 }
 
 }  // namespace detail
 
 TFPP_INLINE Loaded load(std::string text, const LoadOptions& options) {
-  if (options.schemas != nullptr) return detail::load_with_schemas(std::move(text), options);
-  return detail::load_without_schemas(std::move(text), options, detail::load_source);
+  return detail::load_by(detail::load_source, std::move(text), options);
 }
 
 TFPP_INLINE Loaded load_file(const PathText& path, LoadOptions options) {

@@ -53,7 +53,7 @@ TFPP_INLINE LoadedDirectory load_directory_with_schemas(const std::string& path,
 }  // namespace detail
 
 TFPP_INLINE LoadedDirectory load_directory(const PathText& path, const LoadOptions& options) {
-  if (options.schemas != nullptr) return detail::load_directory_with_schemas(path, options);
+  if (options.schemas.get() != nullptr) return detail::load_directory_with_schemas(path, options);
   detail::DirectoryLoader loader(options);
   loader.add_directory(path);
   return std::move(loader).finish(path);

@@ -3,6 +3,7 @@
 
 #include <tfpp/api/grammar/version_text.hpp>
 #include <tfpp/impl/base/compiler.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/files/load/lazy_parts.hpp>
 #include <tfpp/impl/files/load/problem.hpp>
 #include <tfpp/impl/files/load/state.hpp>
@@ -14,7 +15,6 @@
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 
@@ -24,7 +24,7 @@ class LoadReporter {
   explicit LoadReporter(const LoadState& state) : state_(state) {}
 
   /// Returns the findings. More than `max_load_problems` means that some were dropped.
-  [[nodiscard]] std::vector<LoadProblem>& findings() noexcept { return findings_; }
+  [[nodiscard]] LeanVector<LoadProblem>& findings() noexcept { return findings_; }
 
   /// While muted, findings are dropped. Terraform does not look inside an unknown block.
   [[nodiscard]] bool is_muted() const noexcept { return is_muted_; }
@@ -39,7 +39,7 @@ class LoadReporter {
       located.block = state_.bodies()[1].at;
       if (findings_.size() < max_load_problems) located.part = LazyParts(state_).classify(located);
     }
-    return findings_.emplace_back(std::move(located));
+    return findings_.push_back(std::move(located));
   }
 
   /// Like the overload above, for a range of a text in native syntax.
@@ -109,7 +109,7 @@ class LoadReporter {
   }
 
   const LoadState& state_;
-  std::vector<LoadProblem> findings_{};
+  LeanVector<LoadProblem> findings_{};
   /// Gives `add` something to return when it drops a finding.
   std::optional<LoadProblem> dropped_{};
   bool is_muted_ = false;

@@ -99,7 +99,7 @@ class SettingLines {
 
   /// Returns what all spellings of a member have in common. No key is like it, as it is not UTF-8.
   static std::string other_spelling(std::string_view key, bool is_in_table) {
-    std::string name = "\xFF" + (is_in_table ? DataText::folded(key) : std::string(key));
+    std::string name = joined({"\xFF", is_in_table ? DataText::folded(key) : std::string(key)});
     std::ranges::replace(name, '-', '_');
     return name;
   }

@@ -22,7 +22,7 @@ class TemplateScan {
     escaped_text,
     /// One interpolation of a plain reference: `${aws_vpc.main.id}`.
     reference,
-    /// Text and plain references.
+    /// Text and plain references, which may have indexes such as `[0]`.
     references,
     /// Anything else. It must be parsed.
     complex,
@@ -47,9 +47,10 @@ class TemplateScan {
       }
       if (sign == '%') return Kind::complex;
       const bool is_first = at == text.data() + 1;
-      at = plain_reference_end(at + 1, end);
+      bool has_index = false;
+      at = reference_end(at + 1, end, has_index);
       if (at == nullptr) return Kind::complex;
-      if (is_first && at + 1 == end) return Kind::reference;
+      if (is_first && at + 1 == end && !has_index) return Kind::reference;
       is_live = true;
       literal = at + 1;
     }
@@ -77,8 +78,10 @@ class TemplateScan {
       const std::string_view before(text.data(), static_cast<std::size_t>(at - text.data()));
       if (!before.ends_with('$') || before.ends_with("$$")) return false;
       const char* const name = at + 1;
-      at = plain_reference_end(name, end);
-      if (at == nullptr || !test(std::string_view(name, static_cast<std::size_t>(at - name))))
+      bool has_index = false;
+      at = reference_end(name, end, has_index);
+      if (at == nullptr || has_index ||
+          !test(std::string_view(name, static_cast<std::size_t>(at - name))))
         return false;
     }
     return true;
@@ -104,12 +107,17 @@ class TemplateScan {
     return name_bytes.role[static_cast<unsigned char>(c)];
   }
 
-  /// Returns the closing brace after a reference of ASCII names that starts at `at`, or null.
-  static const char* plain_reference_end(const char* at, const char* end) noexcept {
+  /// Returns the closing brace after a reference of ASCII names that starts at `at`, or null. Each
+  /// name may have an index of one digit.
+  static const char* reference_end(const char* at, const char* end, bool& has_index) noexcept {
     for (const char* name = at; at != end && role(*at) == 2; name = ++at) {
       do {
         ++at;
       } while (at != end && role(*at) != 0);
+      if (end - at > 2 && at[0] == '[' && at[1] >= '0' && at[1] <= '9' && at[2] == ']') {
+        has_index = true;
+        at += 3;
+      }
       if (at == end) return nullptr;
       if (*at == '}') {
         const bool is_first = name[-1] == '{';

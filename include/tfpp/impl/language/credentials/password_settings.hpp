@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/language/credentials/credential_names.hpp>
 
@@ -71,7 +72,7 @@ class PasswordSettings {
 
   void note_structure(std::size_t at) {
     if (at < quoted_until_) return;
-    if (text_[at] == '{') entries_.emplace_back();
+    if (text_[at] == '{') entries_.push_back({});
     if (text_[at] == '}' && entries_.size() > 1) entries_.pop_back();
     if (starts_element(at)) entries_.back() = {};
   }
@@ -265,7 +266,7 @@ class PasswordSettings {
   bool is_suspicious_;
   Values found_{};
   /// One for the whole text, and one for each open brace.
-  std::vector<Entry> entries_{Entry()};
+  LeanVector<Entry> entries_{Entry()};
   /// Braces before this place are part of a value.
   std::size_t quoted_until_ = 0;
 };

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/lean_map.hpp>
 #include <tfpp/impl/base/text/json_string.hpp>
 #include <tfpp/impl/base/utf8.hpp>
 
 #include <array>
 #include <cstddef>
 #include <functional>
-#include <set>
 #include <string>
 #include <string_view>
 
@@ -56,13 +56,13 @@ class SecretFilter {
   void add(std::string_view secret) {
     if (secret.ends_with('\n')) secret.remove_suffix(1);
     if (secret.empty()) return;
-    wholes_.emplace(secret.substr(0, longest));
+    wholes_.insert(secret.substr(0, longest));
     const std::string_view start = secret.substr(0, longest_start);
     if (secret.size() < shortest_part || starts_with_secret(start)) return;
     // No start begins with another one, so a single lookup decides each position.
     auto next = starts_.lower_bound(start);
     while (next != starts_.end() && next->starts_with(start)) next = starts_.erase(next);
-    starts_.emplace(start);
+    starts_.insert(start);
     is_first_byte_[static_cast<unsigned char>(start[0])] = true;
   }
 
@@ -124,8 +124,8 @@ class SecretFilter {
     return false;
   }
 
-  std::set<std::string, std::less<>> wholes_{};
-  std::set<std::string, std::less<>> starts_{};
+  LeanSet<std::string> wholes_{};
+  LeanSet<std::string> starts_{};
   std::array<bool, 256> is_first_byte_{};
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/base/text/line_diff.hpp>
 #include <tfpp/impl/language/credentials/secret_text.hpp>
 
@@ -59,7 +60,7 @@ class SecretLines {
 
   /// Returns the text with `hidden_text` in place of each secret line.
   /// @param changed The hidden lines that get `note`, so that a diff still shows them.
-  [[nodiscard]] std::string hidden(const std::vector<text::LineRange>& changed = {},
+  [[nodiscard]] std::string hidden(const LeanVector<text::LineRange>& changed = {},
                                    std::string_view note = {}) const {
     std::string out;
     auto range = changed.begin();
@@ -138,8 +139,8 @@ inline std::optional<std::pair<std::string, std::string>> without_secret_lines(
   old_lines.add_copies_from(new_lines);
   new_lines.add_copies_from(old_lines);
   if (before.empty() || after.empty()) return std::pair(old_lines.hidden(), new_lines.hidden());
-  std::vector<text::LineRange> removed;
-  std::vector<text::LineRange> added;
+  LeanVector<text::LineRange> removed;
+  LeanVector<text::LineRange> added;
   const text::LineDiff difference(before, after);
   for (const text::LineChange& change : difference.changes()) {
     removed.push_back(change.removed);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/lean_vector.hpp>
+#include <tfpp/impl/base/lean_map.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/output.hpp>
@@ -11,7 +13,6 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -158,10 +159,10 @@ inline void append_by_cause(std::string& out, const std::vector<Diagnostic>& all
     std::size_t others;
     std::size_t listed[most_listed];
   };
-  std::map<std::string, std::size_t> numbers;
-  std::vector<Group> causes;
+  LeanMap<std::string, std::size_t> numbers;
+  LeanVector<Group> causes;
   for (std::size_t i = 0; i < all.size(); ++i) {
-    const std::size_t number = numbers.try_emplace(cause_of(all[i]), causes.size()).first->second;
+    const std::size_t number = numbers.emplace(cause_of(all[i]), causes.size()).first->second;
     if (number == causes.size()) {
       causes.push_back({&all[i], 0, {}});
     } else if (const std::size_t other = causes[number].others++; other < most_listed) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/base/text/grapheme_cluster.hpp>
 #include <tfpp/impl/base/utf8.hpp>
 
@@ -9,7 +10,6 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
-#include <vector>
 
 namespace tfpp::detail {
 
@@ -139,7 +139,7 @@ class ShownLine {
 
   using Class = text::LetterClass;
 
-  std::vector<Cell> cells_{};
+  LeanVector<Cell> cells_{};
   /// The highlighted cells are [start_, stop_).
   std::size_t start_ = 0;
   std::size_t stop_ = 0;

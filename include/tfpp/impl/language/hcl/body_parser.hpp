@@ -9,13 +9,13 @@
 //
 // Follows https://github.com/hashicorp/hcl/blob/main/hclsyntax/spec.md#structural-elements
 
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/base/text/encoding.hpp>
 #include <tfpp/impl/language/hcl/text.hpp>
 #include <tfpp/impl/language/syntax/expression_parser.hpp>
 
 #include <cstddef>
 #include <string_view>
-#include <vector>
 
 namespace tfpp::detail {
 
@@ -47,7 +47,7 @@ struct HclBlockHead {
   };
 
   TextSpan type{};
-  std::vector<Label> labels{};
+  LeanVector<Label> labels{};
   std::size_t brace = 0;
 };
 

@@ -2,9 +2,9 @@
 #pragma once
 
 #include <tfpp/document.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 
 #include <string>
-#include <vector>
 
 namespace tfpp::detail {
 
@@ -20,9 +20,9 @@ struct ComparedFile {
 
 /// The files of one module that a report is about.
 struct ComparedFiles {
-  std::vector<ComparedFile> files{};
+  LeanVector<ComparedFile> files{};
   /// Further files of the new version, which may have `moved` blocks.
-  std::vector<const Document*> others{};
+  LeanVector<const Document*> others{};
 };
 
 struct ReportOptions {

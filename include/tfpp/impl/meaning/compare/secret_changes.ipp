@@ -61,7 +61,7 @@ TFPP_INLINE ReportedChanges screened_changes(const Document& before, const Docum
   if (schemas == nullptr) schemas = SensitiveArguments::of(DocumentAccess::source(before));
   SecretIndex index;
   index.add(before, {.schemas = schemas});
-  index.add(after, {.schemas = schemas});
+  index.add_version(after, {.schemas = schemas});
   return screened_changes({{{&before, &after}}}, options, index);
 }
 

@@ -2,15 +2,14 @@
 #pragma once
 
 #include <tfpp/api/expr/visit.hpp>
+#include <tfpp/impl/base/lean_map.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/language/syntax/parser.hpp>
 #include <tfpp/impl/meaning/secrets/secret_nodes.hpp>
 #include <tfpp/impl/meaning/secrets/secret_walk.hpp>
 
 #include <cstdint>
-#include <map>
-#include <set>
 #include <string_view>
-#include <vector>
 
 /// Counts the references that yield a secret. If one version of a value has fewer of them, it may
 /// have the secret written out, as in `"hunter22" -> var.password`.
@@ -35,9 +34,9 @@ inline std::uint32_t secret_reads_in(ValueRef value, const SecretNodes& secret) 
 }
 
 /// Hides the local values that `value` reads, directly or through others.
-inline void hide_locals_in(ValueRef value, const std::map<std::string_view, ValueRef>& locals,
-                           std::set<NodeRef>& seen, SecretNodes& secret) {
-  for (std::vector<ValueRef> open{value}; !open.empty();) {
+inline void hide_locals_in(ValueRef value, const LeanMap<std::string_view, ValueRef>& locals,
+                           LeanSet<NodeRef>& seen, SecretNodes& secret) {
+  for (LeanVector<ValueRef> open{value}; !open.empty();) {
     const ValueRef next = open.back();
     open.pop_back();
     for (const ValueRef part : next.parts()) open.push_back(part);
@@ -56,9 +55,9 @@ inline void hide_locals_in(ValueRef value, const std::map<std::string_view, Valu
 /// Where an argument of `to` reads a secret and that of `from` does not, hides the local values
 /// that the one in `from` reads, as in `local.pin -> var.pin`.
 inline void hide_replaced_locals(const Document& from, const Document& to, SecretNodes& secret) {
-  std::map<std::string_view, ValueRef> locals;
+  LeanMap<std::string_view, ValueRef> locals;
   for (const ArgumentView& local : from.locals()) locals.emplace(local.name, node_of(local.value));
-  std::set<NodeRef> seen;
+  LeanSet<NodeRef> seen;
   const auto compare = [&](const auto& self, BlockRef own, BlockRef other) -> void {
     if (!other || own.items().is_copy_of(other.items())) return;
     for (const ArgumentRef argument : own.items().arguments()) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/api/evaluate/scope.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/language/credentials/secret_wording.hpp>
 #include <tfpp/impl/meaning/evaluate/convert.hpp>
 #include <tfpp/impl/meaning/evaluate/syntax_place.hpp>
@@ -139,7 +140,7 @@ class TreeEvaluator {
     }
 
    private:
-    std::vector<Variable>& all_;
+    LeanVector<Variable>& all_;
     std::size_t size_;
   };
 
@@ -222,9 +223,9 @@ class TreeEvaluator {
   /// Whether a sensitive or ephemeral value has been computed. Its parts lose the mark in loops.
   bool has_secret_;
   /// What `worded` has returned since the last problem.
-  std::vector<SecretWording> wordings_{};
+  LeanVector<SecretWording> wordings_{};
   bool checks_versions_ = false;
-  std::vector<Variable> variables_{};
+  LeanVector<Variable> variables_{};
   std::size_t depth_ = 0;
   /// Is set during `attempt_with`.
   const ChildOutcome* child_outcome_ = nullptr;

@@ -206,7 +206,7 @@ TFPP_INLINE EvaluationProblem& TreeEvaluator::report(SyntaxPlace place, const Ru
 
 TFPP_INLINE std::string TreeEvaluator::worded(SecretWording wording) {
   if (has_secret_ || wording.shown == wording.hidden) return std::move(wording.hidden);
-  return wordings_.emplace_back(std::move(wording)).shown;
+  return wordings_.push_back(std::move(wording)).shown;
 }
 
 TFPP_INLINE std::string TreeEvaluator::shown(std::string_view text) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/lean_map.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/meaning/evaluate/evaluator.hpp>
@@ -8,7 +9,6 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -210,7 +210,7 @@ class LoopEvaluator {
   /// Whether all keys and conditions are known.
   bool is_known_ = true;
   std::vector<EvaluatedValue> elements_{};
-  std::map<std::string, std::vector<EvaluatedValue>, std::less<>> members_{};
+  LeanMap<std::string, std::vector<EvaluatedValue>> members_{};
 };
 
 TFPP_INLINE EvaluatedValue TreeEvaluator::for_expression(const SyntaxNode& node) {

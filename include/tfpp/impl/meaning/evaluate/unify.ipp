@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/language/grammar/type_conversion.hpp>
 #include <tfpp/impl/meaning/evaluate/unify.hpp>
@@ -295,7 +296,7 @@ TFPP_INLINE int TypeRules::compare_objects(const EvaluatedType& a, const Evaluat
 
 TFPP_INLINE std::vector<std::size_t> TypeRules::by_preference(const Types& types) const {
   const std::size_t size = types.size();
-  std::vector<std::vector<std::size_t>> below(size);
+  LeanVector<std::vector<std::size_t>> below(size);
   std::vector<std::size_t> above(size, 0);
   for (std::size_t i = 0; i < size; ++i) {
     for (std::size_t j = i + 1; j < size; ++j) {

@@ -2,13 +2,13 @@
 #pragma once
 
 #include <tfpp/document.hpp>
+#include <tfpp/impl/base/lean_map.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
 #include <tfpp/impl/meaning/secrets/filtered_values.hpp>
 #include <tfpp/impl/meaning/secrets/secret_index.hpp>
 
-#include <map>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 
@@ -16,23 +16,24 @@ namespace tfpp::detail {
 class ComparedSecrets {
  public:
   /// Adds both versions of a file. They must outlive this object.
-  void add(const Document& before, const Document& after) {
-    add_items(before, before_);
-    add_items(after, after_);
-  }
+  void add(const Document& before, const Document& after) { files_.push_back({&before, &after}); }
 
   /// @param index Must show all the added files, and outlive the result.
-  [[nodiscard]] SecretNodes nodes(SecretIndex& index) const {
+  [[nodiscard]] SecretNodes nodes(SecretIndex& index) {
     SecretNodes secret = index.nodes();
     secret.reads_secret = [&index, harmless = SecretGraph::Harmless()](const auto& name) mutable {
       return index.all().reads_secret(name, harmless);
     };
-    if (secret.nodes.empty()) return secret;
+    if (secret.nodes.empty() && secret.texts.empty()) return secret;
+    for (const Versions& file : files_) {
+      add_items(*file.before, before_);
+      add_items(*file.after, after_);
+    }
     for (const auto& [from, to] : {std::pair(&before_, &after_), std::pair(&after_, &before_)}) {
       hide_former_secrets(*from, *to, secret);
       hide_renamed_locals(*from, *to, secret);
     }
-    std::map<std::string, std::vector<NodeRef>> by_address;
+    LeanMap<std::string, LeanVector<NodeRef>> by_address;
     for (const Items* const version : {&before_, &after_})
       for (const auto& [address, item] : *version) by_address[address].push_back(item);
     for (const auto& [address, items] : by_address) {
@@ -46,8 +47,9 @@ class ComparedSecrets {
   }
 
   /// Returns the secrets that a block has in only one version, so that a report has them.
+  /// @param secret The result of `nodes`.
   [[nodiscard]] SecretFilter changed_texts(const SecretNodes& secret) const {
-    std::map<std::pair<std::string_view, std::string_view>, int> balance;
+    LeanMap<std::pair<std::string_view, std::string_view>, int> balance;
     for (const Items* const version : {&before_, &after_})
       for (const auto& [address, item] : *version)
         for (auto at = secret.texts.lower_bound(item);
@@ -60,8 +62,12 @@ class ComparedSecrets {
   }
 
  private:
+  struct Versions {
+    const Document* before;
+    const Document* after;
+  };
   /// The blocks, the local values and the values of variables, by their addresses.
-  using Items = std::multimap<std::string, NodeRef>;
+  using Items = LeanMultimap<std::string, NodeRef>;
 
   static void add_items(const Document& file, Items& items) {
     for (const BlockView& block : file.blocks())
@@ -74,8 +80,8 @@ class ComparedSecrets {
 
   /// A weak password such as `postgres` counts only within its own argument, so that it does not
   /// hide every later change of `image = "postgres:15"`.
-  static void hide_copies_in_changed(const std::vector<NodeRef>& versions, SecretNodes& secret) {
-    std::map<std::string_view, std::vector<NodeRef>> by_name;
+  static void hide_copies_in_changed(const LeanVector<NodeRef>& versions, SecretNodes& secret) {
+    LeanMap<std::string_view, LeanVector<NodeRef>> by_name;
     for (const NodeRef version : versions) {
       const BlockRef block = version.as_block();
       if (!block) {
@@ -129,6 +135,8 @@ class ComparedSecrets {
       if (is_missing && is_lone_local(address, from)) secret.hide_wholly(value);
   }
 
+  PlainArray<Versions> files_{};
+  /// They stay empty if there is no secret.
   Items before_{};
   Items after_{};
 };

@@ -2,15 +2,14 @@
 #pragma once
 
 #include <tfpp/api/expr/visit.hpp>
+#include <tfpp/impl/base/lean_map.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/language/credentials/secret_filter.hpp>
 #include <tfpp/impl/meaning/secrets/secret_nodes.hpp>
 #include <tfpp/impl/meaning/secrets/secret_walk.hpp>
 
-#include <map>
 #include <memory>
-#include <set>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 
@@ -20,7 +19,7 @@ class FilteredValues {
  public:
   /// Hides what repeats a secret of these blocks or values in any of them. A password may have
   /// moved to a member with a harmless name, or be a part of a command next to it.
-  static void hide_copies_within(const std::vector<NodeRef>& items, SecretNodes& secret,
+  static void hide_copies_within(const LeanVector<NodeRef>& items, SecretNodes& secret,
                                  bool with_weak_secrets = true) {
     const auto filter = std::make_shared<SecretFilter>();
     for (const NodeRef item : items) {
@@ -100,7 +99,7 @@ class FilteredValues {
       return (node.kind() == SyntaxKind::text || node.kind() == SyntaxKind::number) &&
              has_copy_in_text(node.text());
     };
-    std::set<SyntaxIndex> keys;
+    LeanSet<SyntaxIndex> keys;
     visit(expression, [&](const SyntaxNode& node) {
       if (is_copy(node) && !keys.contains(node.index())) secret_.hide_wholly(value, node.index());
       if (node.kind() != SyntaxKind::object) return;
@@ -131,7 +130,7 @@ class FilteredValues {
 
   std::shared_ptr<const SecretFilter> filter_;
   SecretNodes& secret_;
-  std::map<std::shared_ptr<const SecretFilter>, std::shared_ptr<const SecretFilter>> combined_{};
+  LeanMap<std::shared_ptr<const SecretFilter>, std::shared_ptr<const SecretFilter>> combined_{};
 };
 
 }  // namespace tfpp::detail

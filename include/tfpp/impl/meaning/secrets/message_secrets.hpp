@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/lean_map.hpp>
 #include <tfpp/impl/language/credentials/secret_text.hpp>
 #include <tfpp/impl/language/credentials/secret_wording.hpp>
 #include <tfpp/impl/meaning/secrets/secret_walk.hpp>
 #include <tfpp/rules.hpp>
 
-#include <map>
 #include <string_view>
 #include <vector>
 
@@ -91,7 +91,7 @@ class MessageSecrets {
     }
   };
 
-  std::map<NodeRef, SecretWalk::Trace> traces_{};
+  LeanMap<NodeRef, SecretWalk::Trace> traces_{};
   Recorder recorder_{this};
   SecretWalk::TraceSink sink_{recorder_};
   SecretWalk walk_{&sink_};

@@ -2,16 +2,16 @@
 #pragma once
 
 #include <tfpp/error.hpp>
+#include <tfpp/impl/base/lean_map.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/base/text/trim.hpp>
 #include <tfpp/impl/document/model/comment_lines.hpp>
 #include <tfpp/impl/language/credentials/secret_text.hpp>
 #include <tfpp/impl/meaning/secrets/secret_expressions.hpp>
 
-#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 
@@ -23,7 +23,7 @@ class SecretComments {
 
   /// Comments that belong together, and are hidden together.
   struct Comment {
-    std::vector<NodeRef> nodes{};
+    LeanVector<NodeRef> nodes{};
     std::string text{};
     /// Is secret if the text looks like a secret.
     Part part = 0;
@@ -47,8 +47,8 @@ class SecretComments {
       : graph_(graph), expressions_(expressions), context_(context) {}
 
   /// @param nodes Comments, or the values of `"//"` properties.
-  void add(const std::vector<NodeRef>& nodes, const Body& body, std::vector<Comment>& out) {
-    std::map<std::string_view, Comment> by_path;
+  void add(const LeanVector<NodeRef>& nodes, const Body& body, LeanVector<Comment>& out) {
+    LeanMap<std::string_view, Comment> by_path;
     for (const NodeRef node : nodes) {
       CommentLines lines;
       if (node.as_comment()) {

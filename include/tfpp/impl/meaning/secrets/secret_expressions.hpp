@@ -3,6 +3,8 @@
 
 #include <tfpp/api/syntax/tree.hpp>
 #include <tfpp/grammar.hpp>
+#include <tfpp/impl/base/lean_map.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/language/credentials/secret_text.hpp>
 #include <tfpp/impl/language/grammar/address_words.hpp>
 #include <tfpp/impl/language/grammar/backend_settings.hpp>
@@ -10,7 +12,6 @@
 #include <tfpp/impl/meaning/secrets/secret_graph.hpp>
 
 #include <cstddef>
-#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -46,7 +47,7 @@ class SecretExpressions {
     /// May be null.
     const TemplateTest* is_secret_template = nullptr;
     /// The names `each` and `self`, iterators and loop variables. The innermost comes last.
-    std::vector<std::pair<std::string_view, Part>> names{};
+    LeanVector<std::pair<std::string_view, Part>> names{};
     /// Gets the strings and numbers.
     PlainArray<Piece> literals{};
     /// Gets the objects, whose keys are secret if the whole object is.
@@ -72,7 +73,7 @@ class SecretExpressions {
     if (!addresses_.contains(address)) addresses_[address] = graph_.add();
     return addresses_[address];
   }
-  [[nodiscard]] const std::map<std::string, Part>& addresses() const noexcept { return addresses_; }
+  [[nodiscard]] const LeanMap<std::string, Part>& addresses() const noexcept { return addresses_; }
   /// Returns the part that stands for the contents of all data files.
   [[nodiscard]] Part files() const noexcept { return files_; }
   /// Returns the object of all outputs, which any module call or remote state may yield.
@@ -144,7 +145,7 @@ class SecretExpressions {
     guess_by_name(key, value, context);
     if (holder.is_kubernetes_secret && (key == "data" || key == "stringData")) graph_.guess(value);
     if (!is_among(harmless_members_of(holder.name), key) &&
-        (is_pair_value(key) ? holder.is_credential_pair : names_credential(key, context.scope)))
+        (is_pair_value(key) ? holder.is_credential_pair : is_credential(key, context.scope)))
       mark(value, context);
   }
 
@@ -338,7 +339,7 @@ class SecretExpressions {
     const Part collection = add(*at, context);
     const std::size_t outer = context.names.size();
     for (SyntaxNode::Iterator name = node.begin(); name != at; ++name)
-      context.names.emplace_back((*name).text(), graph_.add());
+      context.names.push_back({(*name).text(), graph_.add()});
     graph_.link(context.names.back().second, Role::source, collection, {SecretGraph::any_key});
     const bool has_keys = node.kind() == SyntaxKind::for_object;
     if (context.selectors != nullptr && context.names.size() == outer + 2)
@@ -429,8 +430,17 @@ class SecretExpressions {
     return path;
   }
 
+  /// Returns `names_credential`. Most blocks repeat the same few keys, so it remembers the answers.
+  bool is_credential(std::string_view key, CredentialScope scope) {
+    if (scope != CredentialScope::anywhere) return names_credential(key, scope);
+    if (const auto known = credentials_.find(key); known != credentials_.end())
+      return known->second;
+    return credentials_[key] = names_credential(key);
+  }
+
   SecretGraph& graph_;
-  std::map<std::string, Part> addresses_{};
+  LeanMap<std::string, bool> credentials_{};
+  LeanMap<std::string, Part> addresses_{};
   Part files_;
   Part outputs_;
 };

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <tfpp/impl/base/edge_lists.hpp>
+#include <tfpp/impl/base/lean_map.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/document/tape/node.hpp>
 #include <tfpp/impl/language/credentials/secret_filter.hpp>
@@ -10,10 +12,8 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
-#include <set>
 #include <string>
 #include <string_view>
-#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -66,7 +66,7 @@ class SecretGraph {
   [[nodiscard]] const SecretFilter& unusual_texts() const noexcept { return unusual_texts_; }
 
   void link(Part user, Role role, Part used, Path path = {}) {
-    const Link added{&*paths_.insert(std::move(path)).first, role};
+    const Link added{&kept(std::move(path)), role};
     links_.add(user, used, added);
     for (const Marks marks : {Marks::certain, Marks::with_guesses})
       for (const Path& secret : secret_paths(user, marks)) follow(used, added, secret, marks);
@@ -103,14 +103,14 @@ class SecretGraph {
   [[nodiscard]] bool is_secret(Part part) const noexcept { return is_whole(part, Marks::certain); }
 
   /// The paths at which each part is known to have no secret.
-  using Harmless = std::unordered_map<Part, std::vector<Path>>;
+  using Harmless = LeanMap<Part, std::vector<Path>>;
 
   /// Returns whether a secret flows into the member of `part` at `path`.
   /// @param harmless Saves later calls from visiting the same parts.
   [[nodiscard]] bool has_secret_source(Part part, Path path, Harmless& harmless) const {
-    std::vector<std::pair<Part, Path>> open;
+    LeanVector<std::pair<Part, Path>> open;
     PlainArray<Part> visited;
-    for (open.emplace_back(part, std::move(path)); !open.empty();) {
+    for (open.push_back({part, std::move(path)}); !open.empty();) {
       const Part next = open.back().first;
       Path member = std::move(open.back().second);
       open.pop_back();
@@ -123,7 +123,7 @@ class SecretGraph {
       }
       visited.push_back(next);
       links_.for_each_from(next, [&](Part used, const Link& link) {
-        if (auto inner = path_behind(link, member)) open.emplace_back(used, std::move(*inner));
+        if (auto inner = path_behind(link, member)) open.push_back({used, std::move(*inner)});
       });
       seen.push_back(std::move(member));
     }
@@ -159,6 +159,15 @@ class SecretGraph {
     Path path;
     Marks marks;
   };
+
+  /// Returns the one copy of a path that all links share.
+  const Path& kept(Path path) {
+    if (path.empty()) return *no_path_;
+    std::string key;
+    // No step has this byte, which is not UTF-8.
+    for (const std::string& step : path) (key += step) += '\xFE';
+    return paths_.emplace(key, std::move(path)).first->second;
+  }
 
   [[nodiscard]] const std::vector<Path>& secret_paths(Part part, Marks marks) const noexcept {
     return secret_paths_[parts_[part].secret_paths[static_cast<std::size_t>(marks)]];
@@ -215,7 +224,7 @@ class SecretGraph {
       auto& list = parts_[next.part].secret_paths[static_cast<std::size_t>(next.marks)];
       if (list == 0) list = node_size(secret_paths_.size());
       std::vector<Path>& known =
-          list == secret_paths_.size() ? secret_paths_.emplace_back() : secret_paths_[list];
+          list == secret_paths_.size() ? secret_paths_.push_back({}) : secret_paths_[list];
       if (is_whole(next.part, next.marks) || std::ranges::count(known, next.path) != 0) continue;
       if (known.empty() && parts_[next.part].is_whole_text) {
         texts_.add(text_of(next.part));
@@ -230,11 +239,12 @@ class SecretGraph {
 
   PlainArray<Node> parts_{};
   EdgeLists<Link> links_{};
-  std::set<Path> paths_{};
+  LeanMap<std::string, Path> paths_{};
+  const Path* no_path_ = &paths_[""];
   /// The first is empty, and is that of all parts without a mark.
-  std::vector<std::vector<Path>> secret_paths_ = std::vector<std::vector<Path>>(1);
+  LeanVector<std::vector<Path>> secret_paths_ = LeanVector<std::vector<Path>>(1);
   std::string letters_{};
-  std::vector<Mark> pending_{};
+  LeanVector<Mark> pending_{};
   SecretFilter texts_{};
   SecretFilter unusual_texts_{};
 };

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/document.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/meaning/secrets/message_secrets.hpp>
 #include <tfpp/impl/meaning/secrets/secret_nodes.hpp>
 #include <tfpp/impl/meaning/secrets/secret_walk.hpp>
@@ -24,6 +25,11 @@ class SecretIndex {
   /// @param document Must outlive this object, or the next call of `forget_shown`.
   void add(const Document& document, const SecretSources& sources = {}) {
     shown_.push_back({&document, sources, walk_.add(document, sources)});
+  }
+
+  /// Like `add`, for another version of the file that was added last. That is faster.
+  void add_version(const Document& document, const SecretSources& sources) {
+    shown_.push_back({&document, sources, walk_.add(document, sources, &shown_.back().candidates)});
   }
 
   /// Adds a file that only says which values of the others are secret. It does not refer to it.
@@ -55,7 +61,7 @@ class SecretIndex {
     for (const Shown& file : shown_)
       for (const SecretWalk::Candidate& one : file.candidates.values) add_value(one, found);
     // One secret comment does not hide the others of its block.
-    std::vector<NodeRef> comments;
+    LeanVector<NodeRef> comments;
     const SecretGraph& graph = walk_.graph();
     SecretGraph::Harmless harmless;
     for (const Shown& file : shown_) {
@@ -63,10 +69,10 @@ class SecretIndex {
         if (found.are_in(one.owner) || graph.is_reached(one.part) ||
             graph.unusual_texts().has_copy(one.text) ||
             graph.has_secret_source(one.values, {}, harmless))
-          comments.insert(comments.end(), one.nodes.begin(), one.nodes.end());
+          comments.append(one.nodes.begin(), one.nodes.end());
       }
     }
-    found.nodes.insert(comments.begin(), comments.end());
+    found.nodes.insert_all(comments);
     return found;
   }
 
@@ -94,17 +100,18 @@ class SecretIndex {
     const bool is_compound = one.kind == Kind::object || one.node.as_value().is_compound();
     if (!(is_compound ? graph.is_secret(one.part) : graph.is_reached(one.part))) return;
     if (one.kind == Kind::object) {
-      found.pieces.emplace(one.node, one.piece);
+      found.pieces.insert({one.node, one.piece});
     } else if (one.kind == Kind::literal) {
       found.hide_wholly(one.node, one.piece);
     } else if (found.nodes.insert(one.node).second) {
       found.with_password.insert(one.node);
     }
-    if (!graph.text_of(one.part).empty()) found.texts.emplace(one.node, graph.text_of(one.part));
+    if (!graph.text_of(one.part).empty())
+      found.texts.emplace(one.node, std::string(graph.text_of(one.part)));
   }
 
   SecretWalk walk_{};
-  std::vector<Shown> shown_{};
+  LeanVector<Shown> shown_{};
   std::vector<ArgumentView> given_{};
   std::optional<MessageSecrets> messages_{};
 };

@@ -2,14 +2,13 @@
 #pragma once
 
 #include <tfpp/api/syntax/tree.hpp>
+#include <tfpp/impl/base/lean_map.hpp>
 #include <tfpp/impl/document/model/comment_lines.hpp>
 #include <tfpp/impl/document/tape/cursor.hpp>
 #include <tfpp/impl/language/credentials/secret_filter.hpp>
 
 #include <functional>
-#include <map>
 #include <memory>
-#include <set>
 #include <string>
 #include <utility>
 
@@ -19,15 +18,15 @@ namespace tfpp::detail {
 struct SecretNodes {
   /// Strings, numbers, expressions that hold such a literal, objects with secret keys, and
   /// comments.
-  std::set<NodeRef> nodes{};
+  LeanSet<NodeRef> nodes{};
   /// Those of `nodes` that are secret only because a password or a copy is written in their text.
-  std::set<NodeRef> with_password{};
+  LeanSet<NodeRef> with_password{};
   /// The secret literals and objects inside expressions. `no_node` stands for a whole node.
-  std::set<std::pair<NodeRef, SyntaxIndex>> pieces{};
+  LeanSet<std::pair<NodeRef, SyntaxIndex>> pieces{};
   /// The secrets that are written in each of `nodes`, as far as a `SecretFilter` reads them.
-  std::multimap<NodeRef, std::string> texts{};
+  LeanMultimap<NodeRef, std::string> texts{};
   /// For those of `with_password` that have a copy of a secret, what finds the lines with it.
-  std::map<NodeRef, std::shared_ptr<const SecretFilter>> copies{};
+  LeanMap<NodeRef, std::shared_ptr<const SecretFilter>> copies{};
   /// In a comparison, returns whether a reference yields a secret. It is empty elsewhere.
   std::function<bool(const SyntaxNode&)> reads_secret{};
 
@@ -38,7 +37,7 @@ struct SecretNodes {
   void hide_wholly(NodeRef node, SyntaxIndex piece = no_node) {
     nodes.insert(node);
     with_password.erase(node);
-    pieces.emplace(node, piece);
+    pieces.insert({node, piece});
   }
   /// Returns the entry in `copies`, or null.
   [[nodiscard]] const SecretFilter* copies_in(NodeRef node) const {

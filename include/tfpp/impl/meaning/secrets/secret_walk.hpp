@@ -2,6 +2,8 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/impl/base/lean_map.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/document/model/generated_content.hpp>
 #include <tfpp/impl/language/grammar/built_ins.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
@@ -16,7 +18,6 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
-#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -65,8 +66,16 @@ class SecretWalk {
 
   /// What a document may have to hide. It is valid as long as the document is.
   struct Candidates {
+    struct Range {
+      std::size_t begin;
+      std::size_t end;
+    };
+
+    const Document* document = nullptr;
     PlainArray<Candidate> values{};
-    std::vector<SecretComments::Comment> comments{};
+    LeanVector<SecretComments::Comment> comments{};
+    /// The `values` of each block whose text alone has decided them, by its entry in the document.
+    PlainArray<Range> of_block{};
   };
 
   /// What a value or a key is computed from.
@@ -81,7 +90,12 @@ class SecretWalk {
   SecretWalk(const SecretWalk&) = delete;
   SecretWalk& operator=(const SecretWalk&) = delete;
 
-  Candidates add(const Document& document, const SecretSources& sources) {
+  /// @param earlier The result for another version of the file, or null. Blocks that have not
+  ///   changed share its parts, and are not read again.
+  Candidates add(const Document& document, const SecretSources& sources,
+                 const Candidates* earlier = nullptr) {
+    candidates_.document = &document;
+    candidates_.of_block = {tree_of(document).entries().size(), unshared};
     const SecretExpressions::TemplateTest test(sources.is_secret_template);
     const Source& source = DocumentAccess::source(document);
     const SensitiveArguments* const schemas =
@@ -102,8 +116,7 @@ class SecretWalk {
       stores_secret_ = may_store_secret(block) &&
                        (sources.keeps_guesses || schemas == nullptr || !schemas->has_schema(block));
       around_ = {.block = block_, .stores_secret = stores_secret_};
-      add_block(block);
-      add_comments(std::exchange(comments_, {}), around_);
+      add_or_share(block, earlier);
       // A declaration that has not loaded whole may have lost its flag.
       if (block.row() == grammar::variable_block && !source.has_errors)
         declared_.insert(block.address());
@@ -117,7 +130,7 @@ class SecretWalk {
       file.values.push_back(part);
     }
     has_marks_ = has_marks_ || context_.has_marks;
-    std::vector<NodeRef> run;
+    LeanVector<NodeRef> run;
     for (const CommentRef comment : header_of(document).items().comments()) run.push_back(comment);
     add_comments(std::exchange(run, {}), file);
     tree_of(document).for_each(
@@ -175,6 +188,42 @@ class SecretWalk {
   /// A description is hidden where it is written, but not in its sources or its copies.
   enum class Stored : std::uint8_t { nothing, description, secret };
 
+  static constexpr Candidates::Range unshared{1, 0};
+
+  void add_or_share(const BlockView& block, const Candidates* earlier) {
+    const bool is_plain = sensitive_.empty() && !stores_secret_;
+    if (is_plain && earlier != nullptr && share(*earlier)) return;
+    const std::size_t begin = candidates_.values.size();
+    add_block(block);
+    const std::uint32_t entry = entry_in(*candidates_.document);
+    if (is_plain && comments_.empty() && entry != BlockTree::none &&
+        block_of(*candidates_.document, entry) == block_)
+      candidates_.of_block[entry] = {begin, candidates_.values.size()};
+    add_comments(std::exchange(comments_, {}), around_);
+  }
+
+  /// Returns the entry of the block that has the address of the current one.
+  [[nodiscard]] std::uint32_t entry_in(const Document& document) const {
+    if (block_.label_count() == 0) return BlockTree::none;
+    return tree_of(document).find_equal(tape_of(document), block_);
+  }
+
+  /// If `earlier` has a copy of the current block, adds its candidates and returns true.
+  bool share(const Candidates& earlier) {
+    const std::uint32_t entry = entry_in(*earlier.document);
+    if (entry == BlockTree::none) return false;
+    const auto [begin, end] = earlier.of_block[entry];
+    const Items copy = block_of(*earlier.document, entry).items();
+    if (begin > end || !copy.is_copy_of(block_.items())) return false;
+    for (std::size_t at = begin; at != end; ++at) {
+      Candidate own = earlier.values[at];
+      own.node = NodeRef(
+          NodeBytes{block_.items().bytes().data() + (own.node.first_byte() - copy.bytes().data())});
+      candidates_.values.push_back(own);
+    }
+    return true;
+  }
+
   void start_block(BlockRef block, const SecretExpressions::TemplateTest* is_secret_template) {
     block_ = block;
     context_ = {.is_secret_template = is_secret_template,
@@ -197,7 +246,7 @@ class SecretWalk {
   void add_candidate(NodeRef node, Part part) { candidates_.values.push_back({node, part}); }
 
   /// No error quotes a comment, so the graph for errors has none.
-  void add_comments(const std::vector<NodeRef>& comments, const SecretComments::Body& body) {
+  void add_comments(const LeanVector<NodeRef>& comments, const SecretComments::Body& body) {
     if (traces_ == nullptr && !comments.empty())
       SecretComments(graph_, expressions_, context_).add(comments, body, candidates_.comments);
   }
@@ -229,7 +278,7 @@ class SecretWalk {
     if (block.row() == grammar::variable_block || block.row() == grammar::output_block)
       return add_declaration(block);
     const Part self = graph_.add();
-    context_.names.emplace_back("self", self);
+    context_.names.push_back({"self", self});
     const Part body = add_body(block, "each");
     graph_.link(self, Role::source,
                 block.row() == grammar::module_block ? expressions_.outputs() : body);
@@ -279,7 +328,7 @@ class SecretWalk {
     const Part pair = expressions_.wrap(Role::member, element, {"value"});
     if (traces_ != nullptr || stores_secret_)
       graph_.link(pair, Role::member, expressions_.keys_of(collection), {"key"});
-    context_.names.emplace_back(iterator, pair);
+    context_.names.push_back({iterator, pair});
   }
 
   /// @param declared The variable or the output that the body declares.
@@ -434,18 +483,18 @@ class SecretWalk {
   Part always_ = graph_.add();
   bool has_marks_ = false;
   /// The addresses of the declared variables, and of those that get a value and should be declared.
-  std::set<std::string> declared_{};
-  std::set<std::string> inputs_{};
+  LeanSet<std::string> declared_{};
+  LeanSet<std::string> inputs_{};
 
   // The document and the top-level block that `add` is reading.
   Candidates candidates_{};
   BlockRef block_{};
   SecretExpressions::Context context_{};
   /// Its comments at any depth, also the `"//"` members in its values.
-  std::vector<NodeRef> comments_{};
+  LeanVector<NodeRef> comments_{};
   SecretComments::Body around_{};
   /// The values of the block that its schema or its module calls sensitive.
-  std::set<NodeRef> sensitive_{};
+  LeanSet<NodeRef> sensitive_{};
   /// Whether the block's type suggests a secret, and what the current item may hold of that.
   bool stores_secret_ = false;
   Stored stored_ = Stored::nothing;

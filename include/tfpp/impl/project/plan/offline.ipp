@@ -4,6 +4,7 @@
 #include <tfpp/api/plan/offline.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/project/plan/offline_session.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <optional>
 #include <string>

@@ -10,6 +10,7 @@
 #include <tfpp/impl/project/refactor/root_version.hpp>
 #include <tfpp/impl/project/staging.hpp>
 #include <tfpp/impl/project/states/shared_states.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <algorithm>
 #include <filesystem>

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/function_ref.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/meaning/compare/report/rename_guesser.hpp>
 #include <tfpp/impl/project/refactor/outcome.hpp>
 #include <tfpp/impl/project/refactor/replaced_words.hpp>
@@ -25,7 +26,7 @@ inline std::string movable_address(const InventoryItem& item) {
 /// Returns the index of each new candidate by that of its old one, unless another fits as well.
 inline std::map<std::size_t, std::size_t> clear_renames(std::vector<RenameCandidate> all,
                                                         RenameGuesser::AddWords add_words) {
-  std::vector<RenameCandidate*> candidates;
+  LeanVector<RenameCandidate*> candidates;
   candidates.reserve(all.size());
   for (RenameCandidate& one : all) candidates.push_back(&one);
   RenameGuesser::pair(std::move(candidates), add_words,

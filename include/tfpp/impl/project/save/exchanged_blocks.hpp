@@ -5,6 +5,7 @@
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 #include <tfpp/impl/project/save/folder_preview.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <algorithm>
 #include <map>

@@ -49,7 +49,7 @@ class FolderSecrets {
 
   /// Adds a file that no message shows.
   void add_file(const std::string& path, const Document& file) {
-    add(path, file, /*is_shown=*/false);
+    add(path, file, &SecretIndex::add_unshown);
   }
 
   /// Adds the module that a file belongs to. Values and tests may be in a folder below it.
@@ -90,8 +90,8 @@ class FolderSecrets {
   Report report(const std::string& path, const ComparedFiles& compared, bool with_comments) {
     index_.forget_shown();
     for (const ComparedFile& file : compared.files) {
-      add(path, *file.before, /*is_shown=*/true);
-      add(path, *file.after, /*is_shown=*/true);
+      add(path, *file.before, &SecretIndex::add);
+      add(path, *file.after, &SecretIndex::add_version);
     }
     return screened_changes(compared, {.with_comments = with_comments}, index()).report;
   }
@@ -99,7 +99,7 @@ class FolderSecrets {
   /// Returns whether a message may show the lines of a Terraform file as they are written.
   bool may_show(const std::string& path, const Loaded& file) {
     index_.forget_shown();
-    add(path, file.partial(), /*is_shown=*/true);
+    add(path, file.partial(), &SecretIndex::add);
     return file && index().nodes().nodes.empty() &&
            (file.partial().locals().empty() || !index().all().lacks_local());
   }
@@ -114,7 +114,8 @@ class FolderSecrets {
 
  private:
   /// Adds a file, and the modules that it calls from `path`.
-  void add(const std::string& path, const Document& file, bool is_shown) {
+  void add(const std::string& path, const Document& file,
+           void (SecretIndex::*enter)(const Document&, const SecretSources&)) {
     std::vector<BlockView> calls = file.blocks(grammar::module_block.name);
     for (const BlockView& run : file.blocks(grammar::run_block.name))
       calls.push_back(run.block(grammar::module_block.name));
@@ -132,11 +133,7 @@ class FolderSecrets {
                                 [this](std::string_view source, std::string_view name) {
                                   return is_secret_input(source, name);
                                 }};
-    if (is_shown) {
-      index_.add(file, sources);
-    } else {
-      index_.add_unshown(file, sources);
-    }
+    (index_.*enter)(file, sources);
   }
 
   void add_manifest(const std::string& root) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/meaning/compare/secret_changes.hpp>
 #include <tfpp/impl/project/assembly.hpp>
@@ -86,7 +87,7 @@ class SaveDiff {
     const FileContent* after = nullptr;
   };
 
-  using SectionsByFile = std::map<std::size_t, std::vector<ReportSection>>;
+  using SectionsByFile = std::map<std::size_t, LeanVector<ReportSection>>;
 
   static std::string folder_of(const std::string& path) {
     return path.substr(0, path.rfind('/') + 1);

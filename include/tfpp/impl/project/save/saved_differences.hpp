@@ -3,6 +3,7 @@
 
 #include <tfpp/compare.hpp>
 #include <tfpp/impl/project/assembly.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <algorithm>
 #include <optional>

@@ -10,6 +10,7 @@
 #include <tfpp/impl/project/folder_reader.hpp>
 #include <tfpp/impl/project/save/folder_boundary.hpp>
 #include <tfpp/impl/project/save/manifest.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <algorithm>
 #include <cerrno>

@@ -12,6 +12,7 @@
 #include <tfpp/impl/project/terraform/input_variables.hpp>
 #include <tfpp/impl/project/terraform/provider_directory.hpp>
 #include <tfpp/impl/project/terraform/verdicts.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <filesystem>
 #include <functional>

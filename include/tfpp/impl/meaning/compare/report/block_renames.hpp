@@ -4,18 +4,17 @@
 #include <tfpp/access.hpp>
 #include <tfpp/api/expr/visit.hpp>
 #include <tfpp/document.hpp>
+#include <tfpp/impl/base/lean_map.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
 #include <tfpp/impl/meaning/compare/alike_siblings.hpp>
 #include <tfpp/impl/meaning/compare/report/rename_guesser.hpp>
 #include <tfpp/impl/meaning/compare/report/stated_moves.hpp>
 
 #include <cstddef>
-#include <map>
-#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 
@@ -38,7 +37,7 @@ class BlockRenames {
   /// Adds a block or a local value that only one version of a file has, and returns its index.
   std::size_t add(const std::string& address, NodeRef node, bool is_added, std::size_t file) {
     (is_added ? added_ : removed_)[address] = blocks_.size();
-    Block& block = blocks_.emplace_back(Block{{is_added}, address, node, file});
+    Block& block = blocks_.push_back(Block{{is_added}, address, node, file});
     if (node.as_block()) {
       set_type_and_name(block, node.as_block());
     } else {
@@ -57,7 +56,7 @@ class BlockRenames {
         link(index, same, Evidence::address);
     }
     for (const auto& [address, index] : removed_) follow_moves(index, moves);
-    std::vector<RenameCandidate*> all;
+    LeanVector<RenameCandidate*> all;
     all.reserve(blocks_.size());
     for (Block& block : blocks_) all.push_back(&block);
     RenameGuesser::pair(
@@ -152,7 +151,7 @@ class BlockRenames {
     block.name = node.label(node.label_count() - 1);
   }
 
-  static std::size_t index_in(const std::map<std::string, std::size_t>& indexes,
+  static std::size_t index_in(const LeanMap<std::string, std::size_t>& indexes,
                               std::string_view address) {
     const auto found = indexes.find(std::string(address));
     return found == indexes.end() ? none : found->second;
@@ -192,11 +191,11 @@ class BlockRenames {
     }
   }
 
-  std::vector<Block> blocks_{};
-  std::map<std::string, std::size_t> removed_{};
-  std::map<std::string, std::size_t> added_{};
+  LeanVector<Block> blocks_{};
+  LeanMap<std::string, std::size_t> removed_{};
+  LeanMap<std::string, std::size_t> added_{};
   /// The renamed resources whose objects no move keeps.
-  std::set<std::size_t> replaced_{};
+  LeanSet<std::size_t> replaced_{};
   bool follows_replaced_ = true;
 };
 

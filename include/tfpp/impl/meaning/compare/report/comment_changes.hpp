@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/lean_map.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/document/model/comment_lines.hpp>
 #include <tfpp/impl/meaning/compare/report/reported_nodes.hpp>
 #include <tfpp/impl/meaning/compare/report/text_changes.hpp>
 #include <tfpp/impl/meaning/compare/report/value_changes.hpp>
 
 #include <cstddef>
-#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 
@@ -55,9 +55,9 @@ class CommentChanges {
   };
 
   /// Returns the comments whose indexes have changed, which it does not print.
-  std::vector<Shifted> print(const CommentLines& before, const CommentLines& after) {
-    std::vector<Item> items = changed_items(by_path(before), by_path(after));
-    std::vector<Shifted> shifted = drop_shifted(items);
+  LeanVector<Shifted> print(const CommentLines& before, const CommentLines& after) {
+    LeanVector<Item> items = changed_items(by_path(before), by_path(after));
+    LeanVector<Shifted> shifted = drop_shifted(items);
     const std::size_t from = out_.size();
     for (const Item& item : items) print_item(item.path, item.before, item.after);
     if (out_.size() == from && shifted.empty())
@@ -84,8 +84,8 @@ class CommentChanges {
     Comment after;
   };
 
-  [[nodiscard]] std::vector<Item> changed_items(const Lines& olds, const Lines& news) const {
-    std::vector<Item> items;
+  [[nodiscard]] LeanVector<Item> changed_items(const Lines& olds, const Lines& news) const {
+    LeanVector<Item> items;
     for (std::size_t i = 0, j = 0; i < olds.size() || j < news.size();) {
       const bool is_old = j == news.size() || (i < olds.size() && olds[i].path < news[j].path);
       const std::string_view path = is_old ? olds[i].path : news[j].path;
@@ -98,7 +98,7 @@ class CommentChanges {
 
   /// A new element changes the paths of the comments after it. This removes each comment that both
   /// sides have at different indexes, and returns their paths.
-  static std::vector<Shifted> drop_shifted(std::vector<Item>& items) {
+  static LeanVector<Shifted> drop_shifted(LeanVector<Item>& items) {
     const auto key_of = [](const Item& item, const Comment& comment) {
       std::string key;
       for (std::size_t at = 0; at < item.path.size(); ++at) {
@@ -107,9 +107,9 @@ class CommentChanges {
       }
       return joined({key, "\n", comment.text});
     };
-    std::multimap<std::string, Item*> unpaired;
+    LeanMultimap<std::string, Item*> unpaired;
     for (Item& item : items) unpaired.emplace(key_of(item, item.before), &item);
-    std::vector<Shifted> shifted;
+    LeanVector<Shifted> shifted;
     for (Item& item : items) {
       const std::string key = key_of(item, item.after);
       const auto old = unpaired.lower_bound(key);

@@ -2,12 +2,13 @@
 #pragma once
 
 #include <tfpp/error.hpp>
+#include <tfpp/impl/base/lean_map.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/base/likeness.hpp>
 #include <tfpp/impl/meaning/compare/report/text_replacement.hpp>
 
 #include <cstddef>
 #include <cstdint>
-#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -54,7 +55,7 @@ class CommonAffixes {
   /// with equal contents count twice.
   [[nodiscard]] PlainArray<ProposedRename> proposals() const {
     constexpr std::size_t least_for_pattern = 5;
-    std::map<std::string, Votes> by_change;
+    LeanMap<std::string, Votes> by_change;
     vote(by_rest_, /*have_same_content=*/false, by_change);
     vote(by_rest_and_content_, /*have_same_content=*/true, by_change);
     PlainArray<ProposedRename> all;
@@ -77,9 +78,9 @@ class CommonAffixes {
     bool is_added = false;
     std::string affix{};
   };
-  using Owners = std::map<std::string, std::vector<Owner>>;
+  using Owners = LeanMap<std::string, LeanVector<Owner>>;
   /// For an old and a new index, whether the contents are equal.
-  using Votes = std::map<std::pair<std::size_t, std::size_t>, bool>;
+  using Votes = LeanMap<std::pair<std::size_t, std::size_t>, bool>;
 
   /// Words also start at a number, and at a capital after a small letter.
   static bool starts_word(std::string_view name, std::size_t at) noexcept {
@@ -91,7 +92,7 @@ class CommonAffixes {
   }
 
   static void vote(const Owners& by_key, bool have_same_content,
-                   std::map<std::string, Votes>& by_change) {
+                   LeanMap<std::string, Votes>& by_change) {
     for (const auto& [key, owners] : by_key) {
       if (owners.size() > AlikePairs::most_owners) continue;
       for (const Owner& old : owners) {

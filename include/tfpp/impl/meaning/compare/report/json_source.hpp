@@ -28,8 +28,9 @@ class JsonSource {
     std::string hcl{};
   };
 
-  /// Reads JSON whose strings are templates, as in a `.tf.json` file.
-  explicit JsonSource(std::string_view json) : source_(json), has_templates_(true) {}
+  /// @param has_templates Whether the strings are templates, as in a `.tf.json` file.
+  JsonSource(std::string_view json, bool has_templates)
+      : source_(json), has_templates_(has_templates) {}
 
   /// Reads the JSON that a string or a template yields. A directive makes it invalid.
   JsonSource(const SyntaxTree& tree, const SyntaxNode& text) {
@@ -53,6 +54,11 @@ class JsonSource {
 
   [[nodiscard]] const std::string& source() const noexcept { return source_; }
   [[nodiscard]] bool has_templates() const noexcept { return has_templates_; }
+
+  /// Returns the text from the start of `token` to the end of the last token.
+  [[nodiscard]] std::string_view read_since(const Token& token) const {
+    return std::string_view(source_).substr(token.begin, at_ - token.begin);
+  }
 
   /// Returns whether only white space is left.
   [[nodiscard]] bool at_end() const noexcept {

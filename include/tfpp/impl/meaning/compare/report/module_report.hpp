@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/lean_map.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/meaning/compare/compared_files.hpp>
 #include <tfpp/impl/meaning/compare/document_comparison.hpp>
@@ -13,12 +15,9 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <map>
-#include <set>
 #include <source_location>
 #include <string>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 
@@ -46,7 +45,7 @@ class ModuleReport {
         nodes_(secret, options.with_comments) {}
 
   Report write() {
-    std::vector<ReportSections> all;
+    LeanVector<ReportSections> all;
     for (const ComparedFile& file : compared_.files) {
       ReportWriter writer(secret_, options_.with_comments, renames_, all.size());
       DocumentComparison<ChangeListener>(options_.with_comments, writer)
@@ -109,9 +108,9 @@ class ModuleReport {
     constexpr std::size_t most_lines_of_value = 60;
     constexpr std::size_t most_lines = 120;
     const ReportedValue body = nodes_.body(added);
-    std::map<std::string, std::size_t> counts;
+    LeanMap<std::string, std::size_t> counts;
     for (const ReportedValue& item : body.parts) counts[item.key] += 1;
-    std::map<std::string, std::size_t> next_indexes;
+    LeanMap<std::string, std::size_t> next_indexes;
     for (std::size_t at = 0; at < body.parts.size(); ++at) {
       const ReportedValue& item = body.parts[at];
       if (item.kind == ReportedValue::Kind::comment) {
@@ -131,8 +130,8 @@ class ModuleReport {
   }
 
   /// Returns what differs between the two, apart from their references to renamed blocks.
-  std::vector<ReportItem> differences(const BlockRenames::Block& before,
-                                      const BlockRenames::Block& after) {
+  LeanVector<ReportItem> differences(const BlockRenames::Block& before,
+                                     const BlockRenames::Block& after) {
     FilteredValues::hide_copies_within({before.node, after.node}, secret_);
     renames_.compare_next(before);
     ReportWriter writer(secret_, options_.with_comments, renames_);
@@ -142,7 +141,7 @@ class ModuleReport {
     } else {
       comparison.renamed(after.address, before.node.as_value(), after.node.as_value());
     }
-    std::vector<ReportItem> items;
+    LeanVector<ReportItem> items;
     for (ReportSection& section : writer.finish().take())
       for (ReportItem& item : section.items) items.push_back(std::move(item));
     return items;
@@ -150,7 +149,7 @@ class ModuleReport {
 
   void print_pair(Draft& draft, const BlockRenames::Block& before,
                   const BlockRenames::Block& after) {
-    std::vector<ReportItem> items = differences(before, after);
+    LeanVector<ReportItem> items = differences(before, after);
     if (after.evidence == Evidence::address) {
       draft.section.kind = Kind::changed;
     } else {
@@ -168,7 +167,7 @@ class ModuleReport {
 
   void describe_rename(ReportSection& section, const BlockRenames::Block& before,
                        const BlockRenames::Block& after,
-                       const std::vector<ReportItem>& items) const {
+                       const LeanVector<ReportItem>& items) const {
     section.kind = Kind::renamed;
     section.old_address = before.address;
     const bool keeps_name = before.name == after.name;
@@ -194,7 +193,7 @@ class ModuleReport {
   }
 
   /// Returns whether each change only replaces the text that the rename replaces.
-  static bool only_repeat_rename(const std::vector<ReportItem>& items,
+  static bool only_repeat_rename(const LeanVector<ReportItem>& items,
                                  const ReportSection& renamed) {
     // The name of an object often has hyphens where that of its block has underscores.
     const auto replacements = [](std::string before, std::string after) {
@@ -202,8 +201,9 @@ class ModuleReport {
         for (char& c : *text) c = c == '-' ? '_' : c;
       return ReplacementSearch::between(before, after);
     };
-    const std::vector<TextReplacement> of_name = replacements(renamed.old_name, renamed.name);
-    const std::set<TextReplacement> expected(of_name.begin(), of_name.end());
+    const LeanVector<TextReplacement> of_name = replacements(renamed.old_name, renamed.name);
+    LeanSet<TextReplacement> expected;
+    expected.insert_all(of_name);
     for (const ReportItem& item : items) {
       bool follows = item.is_heading;
       for (const TextReplacement& one : replacements(item.before, item.after))
@@ -213,8 +213,8 @@ class ModuleReport {
     return true;
   }
 
-  static void add_locations(std::vector<ReportSection>& sections, const Document& after) {
-    std::map<std::string, std::size_t> indexes;
+  static void add_locations(LeanVector<ReportSection>& sections, const Document& after) {
+    LeanMap<std::string, std::size_t> indexes;
     PlainArray<std::source_location> locations;
     PlainArray<BlockRef> blocks;
     BlockRef block;

@@ -2,17 +2,16 @@
 #pragma once
 
 #include <tfpp/impl/base/function_ref.hpp>
+#include <tfpp/impl/base/lean_map.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/base/likeness.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/meaning/compare/report/common_affixes.hpp>
 
 #include <cstddef>
 #include <cstdint>
-#include <map>
-#include <set>
 #include <string>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 
@@ -54,7 +53,7 @@ class RenameGuesser {
   using Order = FunctionRef<bool(std::size_t, std::size_t)>;
 
   /// Gives partners to those that have none. Takes O(n log n) time in their total size.
-  static void pair(std::vector<RenameCandidate*> all, AddWords add_words, Order comes_before) {
+  static void pair(LeanVector<RenameCandidate*> all, AddWords add_words, Order comes_before) {
     std::size_t added = 0;
     for (const RenameCandidate* one : all) added += one->is_added ? 1 : 0;
     if (added == 0 || added == all.size()) return;
@@ -76,7 +75,7 @@ class RenameGuesser {
     Indexes news{};
   };
 
-  RenameGuesser(std::vector<RenameCandidate*> all, AddWords add_words, Order comes_before)
+  RenameGuesser(LeanVector<RenameCandidate*> all, AddWords add_words, Order comes_before)
       : all_(std::move(all)), add_words_(add_words), comes_before_(comes_before) {}
 
   [[nodiscard]] RenameCandidate& at(std::size_t index) const noexcept { return *all_[index]; }
@@ -102,7 +101,7 @@ class RenameGuesser {
   void pair_by_score(PlainArray<ProposedRename> all) {
     sort(all, [](const ProposedRename& a, const ProposedRename& b) { return a.score > b.score; });
     for (std::size_t first = 0, end = 0; first < all.size(); first = end) {
-      std::map<std::size_t, std::set<std::size_t>> partners;
+      LeanMap<std::size_t, LeanSet<std::size_t>> partners;
       for (; end < all.size() && all[end].score == all[first].score; ++end) {
         if (!may_pair(all[end].old_index, all[end].new_index)) continue;
         partners[all[end].old_index].insert(all[end].new_index);
@@ -178,7 +177,7 @@ class RenameGuesser {
   }
 
   void pair_equal() {
-    std::map<std::uint64_t, Indexes> by_content;
+    LeanMap<std::uint64_t, Indexes> by_content;
     for (const std::size_t index : unpaired_blocks()) {
       WordHashes words;
       describe(index, words);
@@ -236,7 +235,7 @@ class RenameGuesser {
     pair_by_score(proposals);
   }
 
-  std::vector<RenameCandidate*> all_;
+  LeanVector<RenameCandidate*> all_;
   AddWords add_words_;
   Order comes_before_;
 };

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <tfpp/error.hpp>
+#include <tfpp/impl/base/lean_map.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/base/text/lines.hpp>
 #include <tfpp/impl/meaning/compare/report/report_text.hpp>
@@ -11,8 +13,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <initializer_list>
-#include <map>
-#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -172,8 +172,8 @@ class ReportLayout {
   }
 
   /// Keeps one of the passages that several directories have, and puts it after the others.
-  void join_directories(std::vector<Passage>& passages) const {
-    std::map<std::string, std::vector<std::string>> directories;
+  void join_directories(LeanVector<Passage>& passages) const {
+    LeanMap<std::string, std::vector<std::string>> directories;
     const auto may_join = [&](const Passage& one) {
       return report_[one.file].is_directory && !one.lines.empty();
     };
@@ -183,7 +183,7 @@ class ReportLayout {
       if (names.empty() || names.back() != report_[one.file].name)
         names.push_back(report_[one.file].name);
     }
-    std::multimap<std::string, Passage> common;
+    LeanMultimap<std::string, Passage> common;
     for (Passage& one : std::exchange(passages, {})) {
       if (!may_join(one) || directories[one.lines].size() == 1) {
         passages.push_back(std::move(one));
@@ -215,7 +215,7 @@ class ReportLayout {
   /// Prints the addresses of some blocks, or else says which list at the end of the report has
   /// them.
   void print_addresses(const std::vector<std::size_t>& blocks, std::size_t indentation,
-                       const std::set<std::size_t>& renamed = {}) {
+                       const LeanSet<std::size_t>& renamed = {}) {
     constexpr std::size_t most_lines = 5;
     last_heading_.clear();
     const std::string lines = address_list(blocks, indentation, renamed);
@@ -225,7 +225,7 @@ class ReportLayout {
     }
     const std::string addresses = address_list(blocks, step, renamed);
     const auto [list, is_new] =
-        list_names_.try_emplace(addresses, "list " + std::to_string(list_names_.size() + 1));
+        list_names_.emplace(addresses, "list " + std::to_string(list_names_.size() + 1));
     const std::string& first = shared_.blocks()[blocks.front()].section->address;
     out_ += indented(
         line_of(joined({first.empty() ? "file" : first, " and ", std::to_string(blocks.size() - 1),
@@ -264,9 +264,9 @@ class ReportLayout {
   /// @param renamed The blocks to list with both addresses.
   [[nodiscard]] std::string address_list(const std::vector<std::size_t>& blocks,
                                          std::size_t indentation,
-                                         const std::set<std::size_t>& renamed = {}) const {
+                                         const LeanSet<std::size_t>& renamed = {}) const {
     using Names = std::vector<std::string>;
-    std::map<std::size_t, Names> by_file;
+    LeanMap<std::size_t, Names> by_file;
     for (const std::size_t index : blocks) {
       const Block& block = shared_.blocks()[index];
       const ReportSection& section = *block.section;
@@ -275,7 +275,7 @@ class ReportLayout {
       by_file[block.file].push_back(std::move(address));
     }
     std::string out;
-    std::map<Names, Names> files_by_addresses;
+    LeanMap<Names, Names> files_by_addresses;
     for (const auto& [file, addresses] : by_file) {
       if (report_[file].name.empty()) {
         out += wrapped(addresses, indentation);
@@ -283,7 +283,7 @@ class ReportLayout {
         files_by_addresses[addresses].push_back(report_[file].name);
       }
     }
-    std::map<Names, const Names*> in_order;
+    LeanMap<Names, const Names*> in_order;
     for (const auto& [addresses, files] : files_by_addresses) in_order[files] = &addresses;
     for (const auto& [files, addresses] : in_order) {
       if (*addresses == Names{"file"}) {
@@ -345,7 +345,7 @@ class ReportLayout {
   /// Returns a number that is lower for the lists that the reader should see earlier: first the
   /// exceptions, then the objects that Terraform may destroy, and then the shorter lists.
   [[nodiscard]] std::size_t rank_of(const std::vector<std::size_t>& blocks,
-                                    const std::set<std::size_t>& renamed = {}) const {
+                                    const LeanSet<std::size_t>& renamed = {}) const {
     const ReportSection& first = *shared_.blocks()[blocks[0]].section;
     const std::size_t all = shared_.blocks().size();
     if (first.records_rename) return 2 * all + blocks.size();
@@ -355,9 +355,9 @@ class ReportLayout {
   }
 
   /// Returns the places of a replacement by their ranks.
-  [[nodiscard]] std::multimap<std::size_t, std::string> ranked_places(
+  [[nodiscard]] LeanMultimap<std::size_t, std::string> ranked_places(
       const SharedChanges::Replaced& replaced) const {
-    std::multimap<std::size_t, std::string> places;
+    LeanMultimap<std::size_t, std::string> places;
     for (const auto& [where, blocks] : replaced.blocks)
       places.emplace(rank_of(blocks, replaced.renamed), where);
     return places;
@@ -377,7 +377,7 @@ class ReportLayout {
   /// @param with_additions Whether to print the groups of added blocks, or all the others.
   void print_shared_changes(bool with_additions) {
     const std::size_t group_count = shared_.groups().size();
-    std::multimap<std::size_t, std::size_t> ranked;
+    LeanMultimap<std::size_t, std::size_t> ranked;
     for (const SharedChanges::Group& group : shared_.groups())
       ranked.emplace(rank_of(group.blocks), ranked.size());
     for (const SharedChanges::Replaced& replaced : shared_.replaced())
@@ -395,7 +395,7 @@ class ReportLayout {
 
   void print_count() {
     constexpr std::size_t most_without_count = 20;
-    std::map<Kind, std::size_t> counts;
+    LeanMap<Kind, std::size_t> counts;
     std::size_t total = 0;
     std::size_t unmoved = 0;
     for (const Block& block : shared_.blocks()) {
@@ -422,12 +422,12 @@ class ReportLayout {
 
   const Report& report_;
   SharedChanges shared_;
-  std::set<std::string> named_locations_{};
-  std::map<Rank, std::vector<Passage>> passages_{};
+  LeanSet<std::string> named_locations_{};
+  LeanMap<Rank, LeanVector<Passage>> passages_{};
   /// The heading under which the last line stands.
   std::string last_heading_{};
   /// The name of each long list of addresses, and their lines.
-  std::map<std::string, std::string> list_names_{};
+  LeanMap<std::string, std::string> list_names_{};
   std::string long_lists_{};
   std::string out_{};
 };

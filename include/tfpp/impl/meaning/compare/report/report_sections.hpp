@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/api/compare/change.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/meaning/compare/report/report_text.hpp>
 #include <tfpp/impl/meaning/compare/report/reported_expression.hpp>
 #include <tfpp/impl/meaning/compare/report/reported_file.hpp>
@@ -10,7 +11,6 @@
 #include <cstddef>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 
@@ -33,11 +33,11 @@ class ReportSections {
     std::size_t block = static_cast<std::size_t>(-1);
   };
 
-  [[nodiscard]] std::vector<Draft>& all() noexcept { return drafts_; }
+  [[nodiscard]] LeanVector<Draft>& all() noexcept { return drafts_; }
 
   /// Starts a section that has no lines yet.
   Draft& start(const std::string& address, ChangeKind kind) {
-    Draft& draft = drafts_.emplace_back(Draft{{address}});
+    Draft& draft = drafts_.push_back(Draft{{address}});
     if (kind == ChangeKind::added) draft.section.kind = ReportSection::Kind::added;
     if (kind == ChangeKind::removed) draft.section.kind = ReportSection::Kind::removed;
     return draft;
@@ -81,8 +81,8 @@ class ReportSections {
   }
 
   /// Returns the sections that have something to say.
-  [[nodiscard]] std::vector<ReportSection> take() {
-    std::vector<ReportSection> sections;
+  [[nodiscard]] LeanVector<ReportSection> take() {
+    LeanVector<ReportSection> sections;
     for (Draft& draft : drafts_) {
       draft.section.items = draft.text.take();
       if (draft.section.kind != ReportSection::Kind::changed || !draft.section.items.empty())
@@ -97,7 +97,7 @@ class ReportSections {
            last.address == address;
   }
 
-  std::vector<Draft> drafts_{};
+  LeanVector<Draft> drafts_{};
 };
 
 }  // namespace tfpp::detail

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/error.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/base/text/lines.hpp>
 #include <tfpp/impl/meaning/compare/report/reported_file.hpp>
@@ -12,7 +13,6 @@
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 
@@ -47,7 +47,7 @@ class ReportText {
 
   /// Returns the number of items.
   [[nodiscard]] std::size_t size() const noexcept { return items_.size(); }
-  [[nodiscard]] std::vector<ReportItem> take() noexcept { return std::move(items_); }
+  [[nodiscard]] LeanVector<ReportItem> take() noexcept { return std::move(items_); }
 
   /// Starts an item. All lines up to the next call belong to it.
   void begin_change(std::string path) { items_.push_back({.path = std::move(path)}); }
@@ -101,6 +101,7 @@ class ReportText {
   /// @param before, after the text around the value
   void add_value(const LineStart& start, const ReportedValue& value, const std::string& before = {},
                  const std::string& after = {}) {
+    if (value.is_folded()) return add_value(start, value.unfolded(), before, after);
     const std::string whole = joined({before, value.one_line(), after});
     if (!value.needs_several_lines() && fits(start, whole.size())) return add(start, whole);
     if (value.is_script()) return add_script(start, value, before, after);
@@ -219,7 +220,7 @@ class ReportText {
     add(closing_start(start), closing);
   }
 
-  std::vector<ReportItem> items_{};
+  LeanVector<ReportItem> items_{};
 };
 
 }  // namespace tfpp::detail

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/lean_map.hpp>
 #include <tfpp/impl/meaning/compare/change_listener.hpp>
 #include <tfpp/impl/meaning/compare/report/block_renames.hpp>
 #include <tfpp/impl/meaning/compare/report/comment_changes.hpp>
@@ -10,8 +11,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <iterator>
-#include <map>
-#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -35,9 +34,9 @@ class ReportWriter final : public ChangeListener {
 
   /// Returns what has been written, once the comparison has finished.
   [[nodiscard]] ReportSections finish() {
-    std::set<std::pair<std::size_t, std::string>> seen;
+    LeanSet<std::pair<std::size_t, std::string>> seen;
     for (const auto& [old_path, comment] : moved_comments_) {
-      if (seen.emplace(comment.section, comment.subject).second)
+      if (seen.insert({comment.section, comment.subject}).second)
         print_remark(sections_.all()[comment.section].text, comment.subject,
                      "it is on another element");
     }
@@ -187,7 +186,7 @@ class ReportWriter final : public ChangeListener {
   /// has moved if its old element is still there without it.
   void forget_shifted_comments(const ReportedValue& before, const ReportedValue& after) {
     if (moved_comments_.empty()) return;
-    std::set<std::uint64_t> remaining;
+    LeanSet<std::uint64_t> remaining;
     for (const ReportedValue& element : after.parts) remaining.insert(element.hash);
     const std::string own = joined({address(), " ", path()});
     for (const std::string& start : {own + '[', own + '.'}) {
@@ -200,7 +199,11 @@ class ReportWriter final : public ChangeListener {
             new_path.starts_with(start) ? element_at(after, new_path.substr(own.size())) : nullptr;
         const bool has_moved = old != nullptr && now != nullptr && old->hash != now->hash &&
                                remaining.contains(old->hash);
-        at = has_moved ? std::next(at) : moved_comments_.erase(at);
+        if (has_moved) {
+          ++at;
+        } else {
+          at = moved_comments_.erase(at);
+        }
       }
     }
   }
@@ -213,7 +216,7 @@ class ReportWriter final : public ChangeListener {
   ReportSections sections_{};
   NodeRef named_sibling_{};
   /// By the address of the block and the old path of the comment.
-  std::multimap<std::string, MovedComment> moved_comments_{};
+  LeanMultimap<std::string, MovedComment> moved_comments_{};
 };
 
 }  // namespace tfpp::detail

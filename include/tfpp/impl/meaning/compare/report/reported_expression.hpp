@@ -199,6 +199,9 @@ class ReportedExpression::JsonReader {
  private:
   using Token = JsonSource::Token;
   static constexpr std::size_t deepest = 64;
+  /// In a text of this many bytes, the collections up to the second size are folded.
+  static constexpr std::size_t large_text = std::size_t{1} << 16U;
+  static constexpr std::size_t small_collection = 4096;
 
   [[nodiscard]] bool is_secret(const Token& token) const {
     if (is_secret_.empty()) return false;
@@ -217,11 +220,30 @@ class ReportedExpression::JsonReader {
       value.kind = token.kind == '{' ? Kind::object : Kind::list;
       if (depth == deepest || !read_parts(value, depth, has_secret_key)) return false;
       hash_parts(value);
+      if (source_.source().size() >= large_text && !has_secret_key)
+        fold(source_.read_since(token), value);
     } else if (!read_single(token, value)) {
       return false;
     }
     if (has_secret_key || is_secret(token)) value.hide();
     return true;
+  }
+
+  /// Replaces the parts of a collection with its `json`, if reading that alone gives them again.
+  void fold(std::string_view json, ReportedValue& collection) const {
+    const auto is_special = [](const ReportedValue& part) { return part.key == R"("//")"; };
+    if (json.size() > small_collection || json.find("${") != std::string_view::npos ||
+        source_.has_templates() || collection.has_secret() || !collection.has_literal() ||
+        collection.needs_several_lines() || collection.has(is_special))
+      return;
+    collection.parts = {};
+    collection.text = json;
+    collection.read_folded = [](const ReportedValue& folded) {
+      JsonSource source(folded.text, /*has_templates=*/false);
+      ReportedValue whole{.key = folded.key, .step = folded.step};
+      JsonReader(source, /*has_password=*/false).read_all(whole);
+      return whole;
+    };
   }
 
   bool read_single(const Token& token, ReportedValue& value) {
@@ -275,7 +297,9 @@ class ReportedExpression::JsonReader {
     return true;
   }
 
-  static bool is_literal(const ReportedValue& value) { return value.kind == Kind::text; }
+  static bool is_literal(const ReportedValue& value) {
+    return value.is_folded() ? value.unfolded().has(is_literal) : value.kind == Kind::text;
+  }
 
   JsonSource& source_;
   const SecretFilter* copies_;
@@ -301,7 +325,7 @@ inline bool ReportedExpression::read_json_text(const SyntaxNode& node, ReportedV
 }
 
 inline ReportedValue ReportedExpression::of_json(std::string_view json) {
-  JsonSource source(json);
+  JsonSource source(json, /*has_templates=*/true);
   ReportedValue value;
   if (JsonReader(source, /*has_password=*/false).read_all(value)) return value;
   return reported_word(json);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/language/credentials/secret_filter.hpp>
 
 #include <cstddef>
@@ -52,7 +53,7 @@ struct ReportSection {
   Kind kind = Kind::changed;
   /// False if the first item starts with the address, as `~ local.a: 1 -> 2` does.
   bool has_address_line = true;
-  std::vector<ReportItem> items{};
+  LeanVector<ReportItem> items{};
   /// The type of a block that only one version has, such as `resource aws_instance`.
   std::string type{};
   /// The C++ line that built the block, if the report names those.
@@ -84,7 +85,7 @@ struct ReportedFile {
   /// Whether the heading takes the place of the line `~ file`.
   bool replaces_file_line = false;
   bool is_created_or_removed = false;
-  std::vector<ReportSection> sections{};
+  LeanVector<ReportSection> sections{};
   /// Finished lines, for a change that is not about blocks.
   std::string text{};
   /// The values that the sections hide. It may be null.
@@ -94,6 +95,6 @@ struct ReportedFile {
 };
 
 /// What a report says, before the changes that many blocks share are combined.
-using Report = std::vector<ReportedFile>;
+using Report = LeanVector<ReportedFile>;
 
 }  // namespace tfpp::detail

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/fingerprint.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/base/text/lines.hpp>
 #include <tfpp/impl/language/credentials/secret_text.hpp>
 
@@ -10,7 +11,6 @@
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 
@@ -49,7 +49,7 @@ struct ReportedValue {
   std::string unscreened_text{};
   /// For such a text, the secrets of its block. It may be null.
   const SecretFilter* copies = nullptr;
-  std::vector<ReportedValue> parts{};
+  LeanVector<ReportedValue> parts{};
   /// Whether this is a call whose last argument is followed by `...`.
   bool expands = false;
   /// Whether this is a string of JSON, which a report shows as a call of `jsonencode`.
@@ -60,6 +60,13 @@ struct ReportedValue {
   bool is_data = false;
   /// For a value without parts, how many of its references yield a secret.
   std::uint32_t own_secret_reads = 0;
+  /// Only a folded collection has this function. To save memory, it has no `parts`, but its JSON in
+  /// `text`. It has a literal, and neither a secret nor several lines.
+  ReportedValue (*read_folded)(const ReportedValue&) = nullptr;
+
+  [[nodiscard]] bool is_folded() const noexcept { return read_folded != nullptr; }
+  /// Returns a copy that has its parts.
+  [[nodiscard]] ReportedValue unfolded() const { return is_folded() ? read_folded(*this) : *this; }
 
   /// Returns whether this is a text with several lines.
   [[nodiscard]] bool is_script() const noexcept {
@@ -88,7 +95,7 @@ struct ReportedValue {
   /// Returns whether a string or a number is written in it.
   [[nodiscard]] bool has_literal() const {
     return has([](const ReportedValue& one) {
-      return one.kind == Kind::text || one.hcl.find_first_of("-0123456789") == 0;
+      return one.kind == Kind::text || one.is_folded() || one.hcl.find_first_of("-0123456789") == 0;
     });
   }
   /// Returns whether there are members, elements or lines that can be compared one by one.
@@ -107,6 +114,7 @@ struct ReportedValue {
     unscreened_text.clear();
     parts.clear();
     is_json_text = false;
+    read_folded = nullptr;
   }
 
   /// Returns the value as HCL, on one line.
@@ -118,7 +126,9 @@ struct ReportedValue {
 
  private:
   void append_to(std::string& out) const {
-    if (kind == Kind::list) {
+    if (is_folded()) {
+      unfolded().append_to(out);
+    } else if (kind == Kind::list) {
       append_parts(out, "[", "]");
     } else if (kind == Kind::call) {
       append_parts(out += text, "(", expands ? "...)" : ")");

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <tfpp/error.hpp>
+#include <tfpp/impl/base/lean_map.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/base/text/lines.hpp>
 #include <tfpp/impl/language/credentials/secret_text.hpp>
 #include <tfpp/impl/meaning/compare/report/report_text.hpp>
@@ -10,8 +12,6 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <map>
-#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -77,9 +77,9 @@ class SharedChanges {
   /// A replacement, and the blocks that have it, by where in a block it is.
   struct Replaced {
     std::string description{};
-    std::map<std::string, std::vector<std::size_t>> blocks{};
+    LeanMap<std::string, std::vector<std::size_t>> blocks{};
     /// The blocks in whose names the text is replaced.
-    std::set<std::size_t> renamed{};
+    LeanSet<std::size_t> renamed{};
     std::size_t count = 0;
   };
 
@@ -97,7 +97,7 @@ class SharedChanges {
     }
     for (std::size_t block = 0; block < blocks_.size(); ++block) add_entries(block);
     set_aside_extra_changes();
-    std::vector<EqualEntries> equal;
+    LeanVector<EqualEntries> equal;
     find_equal(/*with_indexes=*/true, equal);
     find_equal(/*with_indexes=*/false, equal);
     find_replacements(equal);
@@ -106,9 +106,9 @@ class SharedChanges {
     find_lacking();
   }
 
-  [[nodiscard]] const std::vector<Block>& blocks() const noexcept { return blocks_; }
-  [[nodiscard]] const std::vector<Group>& groups() const noexcept { return groups_; }
-  [[nodiscard]] const std::vector<Replaced>& replaced() const noexcept { return replaced_; }
+  [[nodiscard]] const LeanVector<Block>& blocks() const noexcept { return blocks_; }
+  [[nodiscard]] const LeanVector<Group>& groups() const noexcept { return groups_; }
+  [[nodiscard]] const LeanVector<Replaced>& replaced() const noexcept { return replaced_; }
 
  private:
   using Kind = ReportSection::Kind;
@@ -140,8 +140,9 @@ class SharedChanges {
 
   /// Returns whether some lines quote a value that the report hides in another block.
   [[nodiscard]] bool is_hidden_elsewhere(std::string_view lines) const {
-    return std::ranges::any_of(
-        hidden_, [&](const SecretFilter* one) { return one->has_quoted_copy(lines); });
+    for (const SecretFilter* const filter : hidden_)
+      if (filter->has_quoted_copy(lines)) return true;
+    return false;
   }
 
   void add_entries(std::size_t block) {
@@ -244,8 +245,8 @@ class SharedChanges {
   }
 
   /// Returns the entries that may still be shared, by their lines.
-  [[nodiscard]] std::map<std::string, Entries> by_lines(bool with_indexes) const {
-    std::map<std::string, Entries> all;
+  [[nodiscard]] LeanMap<std::string, Entries> by_lines(bool with_indexes) const {
+    LeanMap<std::string, Entries> all;
     for (std::size_t index = 0; index < entries_.size(); ++index) {
       const Entry& entry = entries_[index];
       const ReportSection& section = section_of(entry);
@@ -259,15 +260,15 @@ class SharedChanges {
   }
 
   /// Returns the few blocks that have more of some entries than most blocks do.
-  [[nodiscard]] std::set<std::size_t> with_extra_changes(const Entries& entries) const {
-    std::map<std::size_t, std::size_t> times_by_block;
+  [[nodiscard]] LeanSet<std::size_t> with_extra_changes(const Entries& entries) const {
+    LeanMap<std::size_t, std::size_t> times_by_block;
     for (const std::size_t index : entries) ++times_by_block[entries_[index].block];
-    std::map<std::size_t, std::size_t> blocks_by_times;
+    LeanMap<std::size_t, std::size_t> blocks_by_times;
     for (const auto& [block, times] : times_by_block) ++blocks_by_times[times];
     std::size_t usual = blocks_by_times.begin()->first;
     for (const auto& [times, count] : blocks_by_times)
       if (count > blocks_by_times.at(usual)) usual = times;
-    std::set<std::size_t> out;
+    LeanSet<std::size_t> out;
     for (const auto& [block, times] : times_by_block)
       if (times > usual && blocks_by_times[times] < least_blocks) out.insert(block);
     return out;
@@ -276,13 +277,13 @@ class SharedChanges {
   /// If most blocks open one rule and a few open two, a list of addresses would hide the second.
   void set_aside_extra_changes() {
     for (const auto& [lines, entries] : by_lines(/*with_indexes=*/false)) {
-      const std::set<std::size_t> extra = with_extra_changes(entries);
+      const LeanSet<std::size_t> extra = with_extra_changes(entries);
       for (const std::size_t index : entries)
         if (extra.contains(entries_[index].block)) entries_[index].may_be_shared = false;
     }
   }
 
-  void find_equal(bool with_indexes, std::vector<EqualEntries>& found) {
+  void find_equal(bool with_indexes, LeanVector<EqualEntries>& found) {
     for (const auto& [lines, all] : by_lines(with_indexes)) {
       for (auto& [element, entries] :
            by_usual(all, [](const Entry& entry) { return entry.element; })) {
@@ -297,9 +298,9 @@ class SharedChanges {
 
   /// Splits entries by a trait, if one value of it is usual. A few blocks with another value are
   /// then exceptions. Otherwise it does what `with_exceptions` does.
-  [[nodiscard]] std::map<std::string, Entries> by_usual(
+  [[nodiscard]] LeanMap<std::string, Entries> by_usual(
       const Entries& entries, FunctionRef<std::string(const Entry&)> trait) const {
-    std::map<std::string, Entries> all;
+    LeanMap<std::string, Entries> all;
     for (const std::size_t index : entries) all[trait(entries_[index])].push_back(index);
     const std::size_t count = blocks_of(entries).size();
     for (const auto& [value, own] : all)
@@ -309,19 +310,21 @@ class SharedChanges {
 
   /// Puts the entries under the empty value, except for a few whose value of a trait is rare where
   /// the others repeat theirs.
-  [[nodiscard]] std::map<std::string, Entries> with_exceptions(
+  [[nodiscard]] LeanMap<std::string, Entries> with_exceptions(
       const Entries& entries, FunctionRef<std::string(const Entry&)> trait) const {
     constexpr std::size_t most_of_rare_value = 2;
-    std::map<std::string, std::size_t> counts;
+    LeanMap<std::string, std::size_t> counts;
     for (const std::size_t index : entries) ++counts[trait(entries_[index])];
-    std::map<std::string, Entries> out;
+    LeanMap<std::string, Entries> out;
     for (const std::size_t index : entries) {
       const std::string value = trait(entries_[index]);
       out[counts[value] <= most_of_rare_value ? value : ""].push_back(index);
     }
     const std::size_t rare = entries.size() - out[""].size();
     if (rare < least_blocks && 4 * rare <= entries.size()) return out;
-    return {{"", entries}};
+    out.clear();
+    out[""] = entries;
+    return out;
   }
 
   static constexpr auto contents_of = [](const Entry& entry) -> std::string {
@@ -329,13 +332,13 @@ class SharedChanges {
   };
 
   /// @param may_be_whole Whether replacing the whole text counts.
-  [[nodiscard]] std::vector<TextReplacement> replacements_of(const Entry& entry,
-                                                             bool may_be_whole) const {
+  [[nodiscard]] LeanVector<TextReplacement> replacements_of(const Entry& entry,
+                                                            bool may_be_whole) const {
     const ReportSection& section = section_of(entry);
     if (entry.item == nullptr) return ReplacementSearch::between(section.old_name, section.name);
-    std::vector<TextReplacement> all =
+    LeanVector<TextReplacement> all =
         ReplacementSearch::between(entry.item->before, entry.item->after);
-    std::erase_if(all, [&](const TextReplacement& one) {
+    all.erase_if([&](const TextReplacement& one) {
       return !may_be_whole && one.from == entry.item->before;
     });
     return all;
@@ -343,9 +346,9 @@ class SharedChanges {
 
   /// Several replacements may explain one change. This chooses the one that explains the most
   /// changes, for each change that is not shared yet.
-  [[nodiscard]] std::map<TextReplacement, Entries> likeliest_replacements() const {
-    std::vector<std::vector<TextReplacement>> candidates(entries_.size());
-    std::map<TextReplacement, Entries> possible;
+  [[nodiscard]] LeanMap<TextReplacement, Entries> likeliest_replacements() const {
+    LeanVector<LeanVector<TextReplacement>> candidates(entries_.size());
+    LeanMap<TextReplacement, Entries> possible;
     for (std::size_t index = 0; index < entries_.size(); ++index) {
       const Entry& entry = entries_[index];
       if (entry.is_shared || !entry.may_be_shared) continue;
@@ -355,7 +358,7 @@ class SharedChanges {
         if (entries.empty() || entries.back() != index) entries.push_back(index);
       }
     }
-    std::map<TextReplacement, Entries> chosen;
+    LeanMap<TextReplacement, Entries> chosen;
     for (std::size_t index = 0; index < entries_.size(); ++index) {
       const TextReplacement* best = nullptr;
       for (const TextReplacement& one : candidates[index])
@@ -366,25 +369,25 @@ class SharedChanges {
   }
 
   /// Returns how many blocks have one of these entries at each path.
-  [[nodiscard]] std::map<std::string, std::size_t> count_paths(const Entries& entries) const {
-    std::set<std::pair<std::string, std::size_t>> seen;
-    std::map<std::string, std::size_t> counts;
+  [[nodiscard]] LeanMap<std::string, std::size_t> count_paths(const Entries& entries) const {
+    LeanSet<std::pair<std::string, std::size_t>> seen;
+    LeanMap<std::string, std::size_t> counts;
     for (const std::size_t index : entries) {
       const std::string path = whole_path_of(entries_[index]);
-      if (seen.emplace(path, entries_[index].block).second) ++counts[path];
+      if (seen.insert({path, entries_[index].block}).second) ++counts[path];
     }
     return counts;
   }
 
   /// @param equal A change that one of the replacements explains is moved from here to that.
-  void find_replacements(std::vector<EqualEntries>& equal) {
-    std::map<TextReplacement, Entries> shared;
+  void find_replacements(LeanVector<EqualEntries>& equal) {
+    LeanMap<TextReplacement, Entries> shared;
     for (auto& [replacement, all] : likeliest_replacements()) {
       // In different arguments, the same numbers are probably chance, as in a version and a range.
       const bool is_number =
           replacement.from.find_first_not_of("0123456789.") == std::string::npos &&
           replacement.to.find_first_not_of("0123456789.") == std::string::npos;
-      const std::map<std::string, std::size_t> counts = count_paths(all);
+      const LeanMap<std::string, std::size_t> counts = count_paths(all);
       Entries entries;
       for (const std::size_t index : all) {
         if (!is_number || counts.at(whole_path_of(entries_[index])) >= least_blocks)
@@ -430,7 +433,7 @@ class SharedChanges {
   }
 
   /// Adds to `places` what the report calls the place of each of some entries with one path.
-  void name_places(const Entries& all, std::map<std::size_t, std::set<std::string>>& places) const {
+  void name_places(const Entries& all, LeanMap<std::size_t, LeanSet<std::string>>& places) const {
     // A text that only a few blocks have in that place may have been replaced by mistake.
     constexpr std::size_t most_with_values = 3;
     const auto exact_path = [this](const Entry& entry) {
@@ -439,7 +442,7 @@ class SharedChanges {
     const auto identity = [&](const Entry& entry) {
       return entry.element.empty() ? exact_path(entry) : entry.element;
     };
-    std::map<std::string, Entries> groups = by_usual(all, identity);
+    LeanMap<std::string, Entries> groups = by_usual(all, identity);
     // Each block may have its own element, and most of them at one index.
     const bool has_no_usual = groups.size() == 1 && groups.contains("");
     if (has_no_usual) groups = with_exceptions(all, exact_path);
@@ -451,7 +454,7 @@ class SharedChanges {
       const std::string name = with_element(whole_path_of(first, has_one_index),
                                             usual.empty() || has_no_usual ? "" : first.element);
       const bool is_rare = blocks_of(entries).size() <= most_with_values;
-      const std::set<std::size_t> extra = with_extra_changes(entries);
+      const LeanSet<std::size_t> extra = with_extra_changes(entries);
       for (const std::size_t index : entries) {
         const Entry& entry = entries_[index];
         places[entry.block].insert(is_rare || extra.contains(entry.block) ? path_with_values(entry)
@@ -461,14 +464,16 @@ class SharedChanges {
   }
 
   void add_replaced(const TextReplacement& replacement, const Entries& entries) {
-    Replaced& out = replaced_.emplace_back(Replaced{replacement.description()});
+    Replaced& out = replaced_.push_back(Replaced{replacement.description()});
     if (is_hidden_elsewhere(out.description))
       out.description = joined({hidden_text, " is replaced by ", hidden_text});
-    std::map<std::size_t, std::set<std::string>> paths;
-    std::map<std::string, Entries> by_path;
-    for (const std::size_t index : std::set(entries.begin(), entries.end())) {
+    LeanMap<std::size_t, LeanSet<std::string>> paths;
+    LeanMap<std::string, Entries> by_path;
+    LeanSet<std::size_t> in_order;
+    in_order.insert_all(entries);
+    for (const std::size_t index : in_order) {
       const Entry& entry = entries_[index];
-      paths.try_emplace(entry.block);
+      paths.emplace(entry.block, {});
       if (entry.item == nullptr) {
         out.renamed.insert(entry.block);
       } else {
@@ -489,12 +494,12 @@ class SharedChanges {
   }
 
   /// Puts the changes of the same blocks into one group, in the order that a block has them.
-  void combine(const std::vector<EqualEntries>& equal) {
-    std::map<std::size_t, const EqualEntries*> in_order;
+  void combine(const LeanVector<EqualEntries>& equal) {
+    LeanMap<std::size_t, const EqualEntries*> in_order;
     for (const EqualEntries& one : equal)
       if (!one.entries.empty()) in_order[one.entries[0]] = &one;
-    std::map<std::vector<std::size_t>, std::size_t> group_of_blocks;
-    std::vector<const ReportItem*> last_headings;
+    LeanMap<std::vector<std::size_t>, std::size_t> group_of_blocks;
+    LeanVector<const ReportItem*> last_headings;
     for (const auto& [first, one] : in_order) {
       const Entry& entry = entries_[first];
       const ReportSection& section = section_of(entry);
@@ -518,7 +523,7 @@ class SharedChanges {
   }
 
   void mark_rare_changes() {
-    std::map<std::string, Entries> by_path;
+    LeanMap<std::string, Entries> by_path;
     for (std::size_t index = 0; index < entries_.size(); ++index) {
       const Entry& entry = entries_[index];
       if (entry.is_shared) continue;
@@ -538,12 +543,12 @@ class SharedChanges {
 
   /// Otherwise the reader would have to compare a list of 499 addresses with one of 500.
   void find_lacking() {
-    std::map<std::string_view, std::vector<std::size_t>> by_type;
+    LeanMap<std::string_view, std::vector<std::size_t>> by_type;
     for (std::size_t block = 0; block < blocks_.size(); ++block)
       if (blocks_[block].section->kind == Kind::added && blocks_[block].section->has_address_line)
         by_type[blocks_[block].section->type].push_back(block);
     for (const auto& [type, all] : by_type) {
-      std::map<std::string, std::set<std::size_t>> owners;
+      LeanMap<std::string, LeanSet<std::size_t>> owners;
       for (const std::size_t block : all)
         for (const ReportItem& item : blocks_[block].section->items)
           owners[item.path.substr(0, item.path.find('['))].insert(block);
@@ -557,11 +562,11 @@ class SharedChanges {
     }
   }
 
-  std::set<const SecretFilter*> hidden_{};
-  std::vector<Block> blocks_{};
-  std::vector<Entry> entries_{};
-  std::vector<Group> groups_{};
-  std::vector<Replaced> replaced_{};
+  LeanSet<const SecretFilter*> hidden_{};
+  LeanVector<Block> blocks_{};
+  LeanVector<Entry> entries_{};
+  LeanVector<Group> groups_{};
+  LeanVector<Replaced> replaced_{};
 };
 
 }  // namespace tfpp::detail

@@ -3,6 +3,7 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/document.hpp>
+#include <tfpp/impl/base/lean_map.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
 #include <tfpp/impl/language/syntax/address/instance_address.hpp>
 #include <tfpp/impl/meaning/compare/report/reported_file.hpp>
@@ -11,9 +12,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <cstdlib>
-#include <map>
 #include <optional>
-#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -72,7 +71,9 @@ class StatedMoves {
     const bool has_move = std::ranges::count(path, to) != 0;
     if (!has_move) return removed_.contains(from) ? removed_.at(from) : Move::missing;
     path.push_back(from);
-    for (const std::string& block : std::set(path.begin(), path.end())) {
+    LeanSet<std::string> blocks;
+    blocks.insert_all(path);
+    for (const std::string& block : blocks) {
       for (auto [next, end] = moves_.equal_range(block); next != end; ++next) {
         const End& start = next->second.from;
         if (start.is_in_module ? next->second.to.block == to
@@ -155,8 +156,8 @@ class StatedMoves {
   }
 
   /// By the block at which they start.
-  std::multimap<std::string, Statement> moves_{};
-  std::map<std::string, Move> removed_{};
+  LeanMultimap<std::string, Statement> moves_{};
+  LeanMap<std::string, Move> removed_{};
 };
 
 }  // namespace tfpp::detail

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/error.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/meaning/compare/report/report_text.hpp>
 
@@ -10,7 +11,6 @@
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 
@@ -50,7 +50,7 @@ struct TextReplacement {
 /// Finds a few replacements that each turn one text into another, the smallest first. Linear.
 class ReplacementSearch {
  public:
-  static std::vector<TextReplacement> between(std::string_view before, std::string_view after) {
+  static LeanVector<TextReplacement> between(std::string_view before, std::string_view after) {
     ReplacementSearch search(before, after);
     if (before != after && !before.empty() && !after.empty()) search.run();
     return std::move(search.found_);
@@ -166,7 +166,7 @@ class ReplacementSearch {
 
   std::string_view before_;
   std::string_view after_;
-  std::vector<TextReplacement> found_{};
+  LeanVector<TextReplacement> found_{};
 };
 
 }  // namespace tfpp::detail

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/lean_map.hpp>
 #include <tfpp/impl/language/credentials/secret_lines.hpp>
 #include <tfpp/impl/meaning/compare/alike_siblings.hpp>
 #include <tfpp/impl/meaning/compare/report/report_text.hpp>
@@ -9,7 +10,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -20,6 +20,7 @@ namespace tfpp::detail {
 inline std::string identity_of(const ReportedValue& object) {
   constexpr std::size_t longest = 60;
   if (object.kind != ReportedValue::Kind::object) return {};
+  if (object.is_folded()) return identity_of(object.unfolded());
   for (const std::string_view name : {"name", "Name", "key", "Sid", "sid", "id"}) {
     for (const ReportedValue& member : object.parts) {
       if (member.key == name && !member.has_secret() && !member.has_structure() &&
@@ -125,6 +126,8 @@ class ValueChanges {
 
   void compare(const Place& place, const ReportedValue& before, const ReportedValue& after) {
     if (before.hash == after.hash) return;
+    if (before.is_folded()) return compare(place, before.unfolded(), after);
+    if (after.is_folded()) return compare(place, before, after.unfolded());
     if (before.is_in_json_string != after.is_in_json_string)
       return print_both(place, with_quotes(before), with_quotes(after));
     const auto are = [&](Kind kind) { return before.kind == kind && after.kind == kind; };
@@ -183,7 +186,8 @@ class ValueChanges {
   /// Returns `own` with `hidden_text` in place of each line that `other` lacks.
   static std::string without_own_lines(std::string_view own, std::string_view other) {
     const text::Lines others = text::lines_of(other);
-    const std::set<std::string_view> kept(others.begin(), others.end());
+    LeanSet<std::string_view> kept;
+    kept.insert_all(others);
     std::string out;
     for (const std::string_view line : text::lines_of(own))
       out += kept.contains(line) ? std::string(line) : joined({hidden_text, "\n"});
@@ -288,6 +292,7 @@ class ValueChanges {
   }
 
   static void add_words_of(const ReportedValue& value, std::string_view name, WordHashes& words) {
+    if (value.is_folded()) return add_words_of(value.unfolded(), name, words);
     if (value.kind != Kind::hidden && value.parts.empty()) words.add(name, value.hcl);
     for (const ReportedValue& part : value.parts)
       add_words_of(part, part.key.empty() ? name : part.key, words);
