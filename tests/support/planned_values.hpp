@@ -39,7 +39,7 @@ class KnownValues {
   bool agrees(const tfpp::ValueReader& own, const tfpp::ValueReader& unknown,
               const tfpp::ValueReader& theirs) {
     if (unknown.kind() == tfpp::ValueKind::boolean && unknown.as_bool()) return true;
-    if (!theirs || own.kind() != theirs.kind()) return false;
+    if (!theirs.exists() || own.kind() != theirs.kind()) return false;
     if (own.is_object()) {
       return std::ranges::all_of(own.members(), [&](const tfpp::ObjectMember& member) {
         return agrees(member.value, unknown[member.name], theirs[member.name]);

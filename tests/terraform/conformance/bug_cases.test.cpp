@@ -130,7 +130,7 @@ std::vector<Case> cases_of_templates() {
        R"({"output":{"o":{"value":"%h %%{%Y-%m-%d}t %%{Referer}i"}}})",
        R"({"o":"%h %{%Y-%m-%d}t %{Referer}i"})"},
       {"a_dollar_stands_before_a_reference",
-       document_of(Locals({{"p", 5}}), Output("o").value(tmpl("${}", p))),
+       document_of(Locals({{"p", 5}}), Output("o").value(as_is(tmpl("${}", p)))),
        R"({"locals":{"p":5},"output":{"o":{"value":"${\"$\"}${local.p}"}}})", R"({"o":"$5"})"},
       {"a_percent_stands_before_a_directive", output_of(tmpl("%{}", raw("%{if true}x%{endif}"))),
        R"({"output":{"o":{"value":"${\"%\"}%{if true}x%{endif}"}}})", R"({"o":"%x"})"},

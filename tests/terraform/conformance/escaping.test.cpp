@@ -188,7 +188,7 @@ BOOST_AUTO_TEST_CASE(templates_keep_the_text_around_interpolations, *tfpp_test::
     q.ask("between " + visible(a) + visible(b), tmpl("{}{}{}{}{}", a, m, b, m, a),
           js(a + middle + b + middle + a));
     q.ask("two texts " + visible(a) + visible(b), tmpl("{}{}", a, b), js(a + b));
-    q.ask("in a format " + visible(a), tmpl("${}%{}$${{{}%{{{}}}", a, m, a, m),
+    q.ask("in a format " + visible(a), as_is(tmpl("${}%{}$${{{}%{{{}}}", a, m, a, m)),
           js('$' + a + '%' + middle + "$${" + a + "%{" + middle + '}'));
     q.ask("nested " + visible(a) + visible(b), tmpl("{}{}{}", a, tmpl("{}{}{}", b, m, b), a),
           js(a + b + middle + b + a));
@@ -270,7 +270,7 @@ BOOST_AUTO_TEST_CASE(raw_text_is_evaluated_by_terraform) {
   q.ask("directive", raw("%{ if true }${local.a}%{ endif }"), "x");
   q.ask("escape", raw("$${local.a}"), "${local.a}");
   q.ask("key", raw({{"${local.a}", List{"${local.a}", 1}}}), object("x", json::array{"x", 1}));
-  q.ask("in a template", tmpl("${}%{}", raw("${local.a}"), raw("%{ if true }\"%{ endif }")),
+  q.ask("in a template", as_is(tmpl("${}%{}", raw("${local.a}"), raw("%{ if true }\"%{ endif }"))),
         "$x%\"");
   q.ask("in an argument", fn::upper(raw("<${local.a}\">\n")), "<X\">\n");
   q.check();

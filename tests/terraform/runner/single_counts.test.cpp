@@ -5,6 +5,7 @@
 #include <tfpp/fill.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/terraform.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <boost/test/unit_test.hpp>
 
