@@ -111,7 +111,7 @@ class Difference {
 /// are sorted by address and then by name; a change in the order of `run` blocks comes last. The
 /// default of a variable that is sensitive or ephemeral in either document is given as `(sensitive
 /// value)`, and so is a whole variable with such a default, and any other secret that the documents
-/// show to be one (docs/reference/redaction.md).
+/// show to be one (docs/reference/reports.md).
 ///
 /// Takes O(n log n) time. Throws only `std::bad_alloc`.
 template <std::derived_from<Document> T>

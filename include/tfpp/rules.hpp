@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-/// The rules that loading and checking apply. Each has an id and a page in `docs/rules`.
+/// The rules that loading and checking apply. Each has an id and an entry in `docs/rules`.
 namespace tfpp {
 
 /// Who requires a rule.
@@ -30,7 +30,7 @@ enum class RuleStage : std::uint8_t {
 /// A rule that configurations are checked against.
 ///
 ///     rules::invalid_index.id       // "invalid-index"
-///     rules::invalid_index.page()   // "docs/rules/invalid-index.md"
+///     rules::invalid_index.page()   // "docs/rules/evaluation.md#invalid-index"
 struct Rule {  // Write ::Rule for a type of your own.
   /// The rule's name in diagnostics and options. It is stable across releases.
   std::string_view id;
@@ -40,7 +40,7 @@ struct Rule {  // Write ::Rule for a type of your own.
   RuleLevel level = RuleLevel::language;
   RuleStage stage = RuleStage::check;
 
-  /// Returns the path of the rule's documentation, relative to the root of tfpp's repository.
+  /// Returns the page and the anchor that explain the rule, relative to tfpp's repository.
   [[nodiscard]] std::string page() const;
 
   friend constexpr bool operator==(const Rule& a, const Rule& b) noexcept { return a.id == b.id; }

@@ -5,7 +5,7 @@
 // loader, the writer, comparisons and `check` accept them as an option, and you can query them for
 // rules and documentation of your own. Nothing in this header runs Terraform or a provider.
 //
-// See docs/schemas.md and
+// See docs/checking.md and
 // https://developer.hashicorp.com/terraform/cli/commands/providers/schema
 #pragma once
 

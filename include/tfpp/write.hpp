@@ -35,7 +35,7 @@ std::string json_to_print(const Document& document, const WriteOptions& options 
 ///     to_json(doc.add(Variable("env")), {.layout = Layout::compact})  // {"variable":{"env":{}}}
 ///
 /// A document that was loaded from native syntax is written so that `to_hcl` can tell its nested
-/// blocks from its arguments again; see docs/reference/syntaxes.md.
+/// blocks from its arguments again; see docs/reference/documents.md.
 ///
 /// @throws Error if a block lacks a required argument or nested block, if a variable's default does
 ///   not fit its type, if a value needs `WriteOptions::target` or is not valid for that target, or

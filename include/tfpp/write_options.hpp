@@ -208,11 +208,11 @@ struct WriteOptions {
   Form form = Form::concise;
   /// In native syntax, breaks the objects, tuples and `for` expressions of an expression or a type
   /// over lines where it would pass this column. 0 breaks none. It has no effect on JSON.
-  /// @see docs/reference/syntaxes.md
+  /// @see docs/reference/documents.md
   unsigned line_width = 0;
   /// In native syntax, writes a list such as a security group's `ingress` as nested blocks, without
   /// its null members. Scanners read only that form. It has no effect on JSON.
-  /// @see docs/reference/json-syntax.md
+  /// @see docs/reference/documents.md
   bool attributes_as_blocks = false;
 };
 

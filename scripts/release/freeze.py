@@ -134,7 +134,7 @@ def freeze_pages(tree: Path) -> list[Program]:
     programs = freeze_readme((tree / "README.md").read_text("utf-8"))
     for file in sorted((tree / "docs").rglob("*.md")):
         name, page = str(file.relative_to(tree / "docs").with_suffix("")), file.read_text("utf-8")
-        if name.startswith(("architecture/", "archive/", "contributing/")) or not fenced(page, "cpp"):
+        if name.startswith(("architecture/", "contributing/")) or not fenced(page, "cpp"):
             continue
         if name == "typed-classes":
             programs += freeze_typed_classes(page, tree)

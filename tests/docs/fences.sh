@@ -21,6 +21,11 @@ split_fences() {
     END { exit file != "" || number == 0 }' "$1"
 }
 
+# split_section PAGE HEADING FOLDER: like split_fences, for one section of a page.
+split_section() {
+  split_fences <(sed -n "/^## $2\$/,/^## /p" "$1") "$3"
+}
+
 # indented_lines PAGE HEADING: prints the indented blocks of a section, without their indentation.
 indented_lines() {
   sed -n "/^#* $2\$/,/^## /s/^    //p" "$1" | grep .

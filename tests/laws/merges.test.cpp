@@ -96,7 +96,7 @@ struct Program {
     return {.accepted_moves = {"*"}, .accepted_losses = accepted};
   }
 
-  /// Follows docs/reference/moves.md if a move in the root conflicts with those of a scope.
+  /// Follows docs/refactoring.md if a move in the root conflicts with those of a scope.
   void relocate_rejected_moves(const std::string& report) {
     const std::string call = "module.m.";
     const std::regex rejected(R"re(module\.m\.\S+(?= cannot be compared: Terraform rejects))re");

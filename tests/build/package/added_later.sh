@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
 # added_later.sh PREFIX: adds typed classes and a component to both kinds of new project, as
-# docs/recipes/add-typed-classes.md and docs/components.md say.
+# docs/first-project.md and docs/components.md say.
 set -euo pipefail
 source_dir=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../.." && pwd)
 # shellcheck source=/dev/null
@@ -12,7 +12,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 export CMAKE_PREFIX_PATH=$1 TF_CLI_CONFIG_FILE=$judges/offline.tfrc PATH=$1/bin:$judges/bin:$PATH
 mkdir "$work/recipe"
-split_fences "$source_dir/docs/recipes/add-typed-classes.md" "$work/recipe"
+split_section "$source_dir/docs/first-project.md" 'Add typed classes later' "$work/recipe"
 
 # follow NAME OPTION...
 follow() {

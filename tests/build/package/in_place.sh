@@ -16,7 +16,7 @@ export GIT_AUTHOR_NAME=a GIT_AUTHOR_EMAIL=a@example.com GIT_COMMITTER_NAME=a GIT
 unset TFPP_TERRAFORM
 mkdir "$work/guide" "$work/reference" "$work/recipe"
 split_fences "$source_dir/docs/converting.md" "$work/guide"
-split_fences "$source_dir/docs/reference/converting.md" "$work/reference"
+split_section "$source_dir/docs/converting.md" "Convert a colleague's change" "$work/reference"
 split_fences "$source_dir/docs/recipes/ci.md" "$work/recipe"
 
 fail() { echo "$1" && exit 1; }

@@ -7,7 +7,7 @@ source "$root/tests/docs/fences.sh"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"
-split_fences "$root/docs/first-project.md" .
+split_fences <(sed '/^## Add typed classes later$/,$d' "$root/docs/first-project.md") .
 export PATH=$1/bin:$PATH CMAKE_PREFIX_PATH=$1
 
 cat ./*.sh >commands

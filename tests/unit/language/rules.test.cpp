@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
-// Checks the catalog against docs/rules. Each rule has exactly one page, which quotes its summary.
-// The page's invalid example must violate only that rule, and its valid example must pass.
-// `TFPP_UPDATE_GOLDEN=1` regenerates the index.
+// Checks the catalog against docs/rules. Each rule has exactly one entry, which quotes its summary.
+// Its invalid example must violate only that rule, and its valid example must pass. The examples
+// that the manual does not show are in rule_examples.md.
 #include "support/checked.hpp"
 #include "support/scratch_directory.hpp"
 #include "support/shapes.hpp"
@@ -11,9 +11,7 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <cstdlib>
 #include <filesystem>
-#include <fstream>
 #include <optional>
 #include <set>
 #include <sstream>
@@ -28,6 +26,21 @@ using namespace tfpp;
 using tfpp_test::Files;
 
 const std::filesystem::path pages = std::filesystem::path(TFPP_DOCS) / "rules";
+
+/// Returns the section of a Markdown file with this heading, or nothing.
+std::string section(const std::filesystem::path& file, std::string_view heading) {
+  const std::string text = tfpp_test::read_file(file);
+  const std::size_t begin = text.find(detail::joined({"\n## ", heading, "\n"}));
+  if (begin == std::string::npos) return {};
+  return text.substr(begin, text.find("\n## ", begin + 1) - begin);
+}
+
+/// Returns the text that `Rule::page` leads to.
+std::string entry_of(const Rule& rule) {
+  const std::string link = rule.page();
+  const std::size_t anchor = link.find('#');
+  return section(pages / "../.." / link.substr(0, anchor), link.substr(anchor + 1));
+}
 
 /// Rules that cannot be demonstrated in a few lines of JSON.
 constexpr std::string_view without_example[] = {"assumed-spelling",
@@ -150,13 +163,11 @@ BOOST_AUTO_TEST_CASE(finds_rules_of_every_stage_by_id) {
   BOOST_TEST(find_rule("no-such-rule") == nullptr);
 }
 
-BOOST_AUTO_TEST_CASE(each_rule_has_a_page_that_quotes_its_summary) {
+BOOST_AUTO_TEST_CASE(each_rule_has_an_entry_that_quotes_its_summary) {
   for (const Rule& rule : all_rules) {
     BOOST_TEST_CONTEXT(rule.id) {
-      const std::filesystem::path file = pages / (std::string(rule.id) + ".md");
-      BOOST_REQUIRE(std::filesystem::exists(file));
-      const std::string page = tfpp_test::read_file(file);
-      BOOST_TEST(page.starts_with("# " + std::string(rule.id) + "\n\n"));
+      const std::string page = entry_of(rule);
+      BOOST_TEST(page.starts_with(detail::joined({"\n## ", rule.id, "\n\n"})));
       const std::string_view who = rule.level == RuleLevel::language ? "Terraform" : "tfpp";
       if (rule.summary == "...") continue;
       BOOST_TEST(page.find(detail::joined({"\n", who, " says: *", rule.summary, "*\n"})) !=
@@ -168,7 +179,8 @@ BOOST_AUTO_TEST_CASE(each_rule_has_a_page_that_quotes_its_summary) {
 BOOST_AUTO_TEST_CASE(examples_behave_as_documented) {
   for (const Rule& rule : all_rules) {
     BOOST_TEST_CONTEXT(rule.id) {
-      const std::string page = tfpp_test::read_file(pages / (std::string(rule.id) + ".md"));
+      const std::string page =
+          entry_of(rule) + section(TFPP_TESTS "/unit/language/rule_examples.md", rule.id);
       const bool is_warning = page.find("\nWarned about") != std::string::npos;
       const Example wrong = example(page, is_warning ? "Warned about" : "Rejected", "Accepted");
       Example accepted = example(page, "Accepted", "");
@@ -193,33 +205,17 @@ BOOST_AUTO_TEST_CASE(examples_behave_as_documented) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(each_page_has_a_rule) {
-  for (const auto& entry : std::filesystem::directory_iterator(pages)) {
-    const std::string id = entry.path().stem().string();
-    BOOST_TEST((id == "README" || find_rule(id) != nullptr), id);
+BOOST_AUTO_TEST_CASE(each_entry_has_a_rule) {
+  std::size_t count = 0;
+  for (const auto& page : std::filesystem::directory_iterator(pages)) {
+    std::istringstream lines(tfpp_test::read_file(page.path()));
+    for (std::string line; std::getline(lines, line);) {
+      if (!line.starts_with("## ")) continue;
+      ++count;
+      BOOST_TEST(find_rule(line.substr(3)) != nullptr, line);
+    }
   }
-}
-
-void append_index(std::string& out, std::string_view title, RuleStage stage, bool is_lint = false) {
-  out += detail::joined({"\n## ", title, "\n\n| rule | summary |\n| --- | --- |\n"});
-  for (const Rule& rule : all_rules) {
-    if (rule.stage != stage || (rule.level == RuleLevel::lint) != is_lint) continue;
-    out += detail::joined({"| [", rule.id, "](", rule.id, ".md) | ", rule.summary, " |\n"});
-  }
-}
-
-BOOST_AUTO_TEST_CASE(the_index_lists_every_rule) {
-  std::string index =
-      "# Rules\n\nThe rules that tfpp checks, with the id that appears in diagnostics and the "
-      "summary that Terraform\nprints. `...` marks a part that depends on the configuration.\n";
-  append_index(index, "Found by `load` and `load_directory`", RuleStage::load);
-  append_index(index, "Found by `check`", RuleStage::check);
-  append_index(index, "Found by `check` when it evaluates expressions", RuleStage::evaluation);
-  append_index(index, "Found by `check` with `CheckOptions::lint`", RuleStage::check, true);
-  const std::filesystem::path file = pages / "README.md";
-  if (std::getenv("TFPP_UPDATE_GOLDEN") != nullptr) std::ofstream(file) << index;
-  BOOST_TEST((tfpp_test::read_file(file) == index),
-             "it is out of date; TFPP_UPDATE_GOLDEN=1 writes it");
+  BOOST_TEST(count == std::size(all_rules));
 }
 
 BOOST_AUTO_TEST_CASE(every_rule_that_a_case_breaks_is_listed_with_its_summary) {

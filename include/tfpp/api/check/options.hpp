@@ -87,7 +87,7 @@ struct CheckOptions {
   /// The product and version to check against. If unset, the target for which the file or directory
   /// was loaded is used. Without any, features of any version are accepted.
   std::optional<Target> target{};
-  /// The provider schemas to check against; see docs/schemas.md. If null, the schemas with which
+  /// The provider schemas to check against; see docs/checking.md. If null, the schemas with which
   /// the document was loaded are used, if any. The built-in provider's schema is always used.
   const Schemas* schemas = nullptr;
   /// Custom rules to apply in addition to the built-in rules.

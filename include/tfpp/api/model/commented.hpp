@@ -10,7 +10,7 @@
 
 /// Comments on arguments, elements of lists, members of objects and arguments of calls.
 ///
-/// @see docs/order-and-comments.md
+/// @see docs/documents.md
 namespace tfpp {
 
 namespace detail {

@@ -35,8 +35,6 @@ std::string documentation() {
   std::string out;
   for (const std::filesystem::path& file : files) {
     if (file.extension() != ".md" && file.extension() != ".cpp") continue;
-    // That page quotes wrong guards on purpose.
-    if (file.filename() == "upgrading.md") continue;
     std::ifstream in(file);
     out.append(std::istreambuf_iterator<char>(in), {});
   }

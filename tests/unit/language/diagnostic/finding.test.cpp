@@ -24,7 +24,7 @@ BOOST_AUTO_TEST_CASE(distinguishes_rules_that_share_a_summary) {
 }
 
 BOOST_AUTO_TEST_CASE(leads_to_the_page_of_its_rule) {
-  BOOST_TEST(Finding(rules::cycle, "Why.").rule->page() == "docs/rules/cycle.md");
+  BOOST_TEST(Finding(rules::cycle, "Why.").rule->page() == "docs/rules/checking.md#cycle");
 }
 
 BOOST_AUTO_TEST_CASE(converts_to_a_diagnostic) {

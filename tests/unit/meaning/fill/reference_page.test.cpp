@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// Runs the examples of docs/reference/templates.md and of rules.md. The first section of each
+// Runs the examples of docs/templates.md and of rules.md. The first section of each
 // describes their forms.
 #include "unit/meaning/fill/rendering.hpp"
 #include <tfpp/access.hpp>
@@ -121,13 +121,14 @@ void check_listing(const Lines& lines, const Lines& shared) {
   BOOST_TEST(matches, example.heading << "\n" << example.result << "differs from:\n" << actual);
 }
 
-/// Returns the number of examples.
-int check_page(const std::string& path) {
+/// Returns the number of examples after the line `start`.
+int check_page(const std::string& path, const std::string& start) {
   std::ifstream page(path);
   Lines shared;
   Lines header;
   int number = 0;
   int examples = 0;
+  for (std::string line; line != start && std::getline(page, line);) ++number;
   for (std::string line; std::getline(page, line);) {
     BOOST_TEST_INFO_SCOPE(path << ':' << ++number);
     if (line == "```hcl") {
@@ -154,11 +155,11 @@ int check_page(const std::string& path) {
 }
 
 BOOST_AUTO_TEST_CASE(the_reference_of_templates_shows_the_real_results) {
-  BOOST_TEST(check_page(TFPP_DOCS "/reference/templates.md") > 20);
+  BOOST_TEST(check_page(TFPP_DOCS "/templates.md", "## How to read the examples") > 20);
 }
 
 BOOST_AUTO_TEST_CASE(the_detailed_rules_of_rendering_hold) {
-  BOOST_TEST(check_page(TFPP_DOCS "/../tests/unit/meaning/fill/rules.md") > 60);
+  BOOST_TEST(check_page(TFPP_DOCS "/../tests/unit/meaning/fill/rules.md", "") > 60);
 }
 
 }  // namespace reference_page_tests

@@ -7,7 +7,7 @@
 #include <string_view>
 
 /// JSON spells a nested block like an object, so without a schema the loader stores both as
-/// arguments. Native syntax must choose. docs/reference/syntaxes.md states these rules for users.
+/// arguments. Native syntax must choose. docs/reference/documents.md states these rules for users.
 namespace tfpp::detail {
 
 /// Returns whether only a provider's schema can say that `argument` of `block` is not a

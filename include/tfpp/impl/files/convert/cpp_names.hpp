@@ -17,7 +17,7 @@
 #include <string_view>
 #include <vector>
 
-/// The rule that turns schema names into C++ names; see docs/reference/typed-classes.md.
+/// The rule that turns schema names into C++ names; see docs/typed-classes.md.
 namespace tfpp::detail::cpp {
 
 inline constexpr std::string_view keywords =

@@ -8,6 +8,10 @@
 
 namespace tfpp {
 
-TFPP_INLINE std::string Rule::page() const { return detail::joined({"docs/rules/", id, ".md"}); }
+TFPP_INLINE std::string Rule::page() const {
+  std::string_view name = level == RuleLevel::lint ? "lint" : "checking";
+  if (stage != RuleStage::check) name = stage == RuleStage::load ? "loading" : "evaluation";
+  return detail::joined({"docs/rules/", name, ".md#", id});
+}
 
 }  // namespace tfpp

@@ -42,7 +42,7 @@ struct SecretSources {
   std::function<bool(std::string_view, std::string_view)> is_secret_input{};
 };
 
-/// Puts documents into a `SecretGraph`, and marks what docs/reference/redaction.md calls secret. A
+/// Puts documents into a `SecretGraph`, and marks what docs/reference/reports.md calls secret. A
 /// name such as `var.password` counts in all the documents, whichever module each belongs to. Other
 /// code asks `SecretIndex`.
 class SecretWalk {
