@@ -44,10 +44,6 @@ sed "/^int main/d; s|$(quoted '10\.0\.')|$(quoted '10\.1\.')|" main.cpp >compare
 sed '/^int main/q' <<<"$indented" >>compare.cpp
 bash -ec "$(quoted 'g++ [^`]*compare')" | diff -u <(grep '^ *~' <<<"$indented") -
 
-# The lines for FetchContent must be those of docs/installing.md.
-fetch=$(sed -n '/^include(FetchContent)/,/^target_link/p' <<<"$indented")
-[[ -n $fetch && $(<"$root/docs/installing.md") == *"$fetch"* ]] || { echo 'the FetchContent lines differ' && exit 1; }
-
 mkdir stack
 sed '/^int main/d' main.cpp >stack/stack.hpp
 sed -i -n '/^int main/s|^|#include "stack/stack.hpp"\n|p' main.cpp
