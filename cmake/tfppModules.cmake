@@ -22,8 +22,8 @@ function(tfpp_install_modules name)
     USES_TERMINAL VERBATIM)
 endfunction()
 
-# tfpp_saved_roots(VARIABLE FOLDER): sets VARIABLE to the roots that have configuration files. Only a save with
-# moves records which folders are roots. After any other, local modules count too.
+# tfpp_saved_roots(VARIABLE FOLDER): sets VARIABLE to the roots that have configuration files. If the manifest
+# does not say which folders are roots, local modules count too.
 function(tfpp_saved_roots variable folder)
   set(roots .)
   if(EXISTS "${folder}/.tfpp-manifest.json")

@@ -38,6 +38,20 @@ inline Seconds resources_of_a_project(int count) {
                    [&](int i) { return tfpp::testing::has_resource(project, server_address(i)); });
 }
 
+/// Times a guard on blocks that each read their entry of one local map.
+inline Seconds readers_of_one_map(int count) {
+  tfpp::Object users;
+  tfpp::Document document;
+  for (int i = 0; i < count; ++i) {
+    users.set(numbered("u#", i), {{"name", i}});
+    document.add(tfpp::Resource("t", numbered("r#", i))
+                     .set("name", tfpp::expr(numbered("local.users.u#.name", i))));
+  }
+  document.add(tfpp::Locals().set("users", users));
+  using namespace tfpp::testing;
+  return timed([&] { require(static_cast<bool>(all(document, resources(), with("name")))); });
+}
+
 inline Seconds references_of_resources(int count) {
   const tfpp::Document document = servers(count);
   return time_each(count, [&](int i) {
@@ -81,6 +95,7 @@ inline Comparisons predicate_comparisons() {
       linear("predicate/resources_of_a_document", resources_of_a_document, 4'000),
       linear("predicate/resources_of_a_project", resources_of_a_project, 4'000),
       linear("predicate/references_of_resources", references_of_resources, 4'000),
+      linear("predicate/readers_of_one_map", readers_of_one_map, 4'000),
       linear("predicate/absent_resources", absent_resources, 4'000),
       linear("predicate/changes_of_a_plan", changes_of_a_plan, 4'000),
       linear("predicate/changes_of_a_project", changes_of_a_project, 4'000),

@@ -141,6 +141,7 @@ enum class Form : std::uint8_t {
 class SchemasOption {
  public:
   constexpr SchemasOption() noexcept = default;
+  constexpr SchemasOption(decltype(nullptr) /*none*/) noexcept {}
   template <detail::Included Header = detail::SchemaHeader>
   constexpr SchemasOption(const Schemas* schemas) noexcept
       : schemas_(schemas),

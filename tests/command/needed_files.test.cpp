@@ -112,6 +112,18 @@ BOOST_AUTO_TEST_CASE(diff_compares_the_modules_and_files_that_a_configuration_re
   BOOST_TEST(has(report("rm -r new/t new/child"), "- file t/motd.tftpl\n"));
 }
 
+BOOST_AUTO_TEST_CASE(diff_compares_a_directory_that_only_a_variable_names) {
+  const std::string archive = "data archive_file z { source_dir = var.dir }\n";
+  for (const Files& files : {Files{{"old/main.tf", archive + "variable dir { default = \"src\" }"}},
+                             Files{{"old/main.tf", archive + "variable dir {}"},
+                                   {"old/terraform.tfvars", "dir = \"src\""}}}) {
+    const ProcessResult result = Sandbox(files).run(
+        "mkdir old/src; echo 1 >old/src/a.js; cp -r old new; echo 2 >new/src/a.js; tfpp diff old "
+        "new");
+    BOOST_TEST(result.out == "~ file src/a.js\n");
+  }
+}
+
 BOOST_AUTO_TEST_CASE(diff_resolves_paths_as_terraform_does) {
   const Sandbox box(
       Files{{"old/main.tf", "module m { source = \"./m\" }\nlocals { a = file(var.a) }"},

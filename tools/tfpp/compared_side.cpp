@@ -42,6 +42,16 @@ void add_headings(const tfpp::Document& file,
   }
 }
 
+/// Returns whether a variable has a default, or a file gives values to variables.
+bool has_variable_values(const tfpp::LoadedDirectory& module) {
+  const auto has_default = [](const tfpp::BlockView& one) { return one.get("default").exists(); };
+  const auto has_values = [](const tfpp::LoadedFile& file) {
+    return tfpp::detail::holds_values(file.document.kind());
+  };
+  return std::ranges::any_of(module.partial().variables(), has_default) ||
+         std::ranges::any_of(module.files(), has_values);
+}
+
 }  // namespace
 
 void move_headings_into_blocks(ComparedSide& side) {
@@ -79,8 +89,8 @@ ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>&
   }
   tfpp::LoadedDirectory loaded = valid_module(path, target, schemas, errors);
   std::vector<NeededPath> needed = needed_paths_of_tree(loaded, schemas);
-  // The module's own values may lead a computed path out of its directory.
-  if (std::ranges::any_of(needed, [](const NeededPath& one) { return !one.pattern.empty(); })) {
+  // The values of the module's variables may name further paths.
+  if (has_variable_values(loaded)) {
     for (NeededPath& used : paths_in_use(loaded, {}))
       if (!used.is_written && !used.is_module) needed.push_back(std::move(used));
   }

@@ -19,7 +19,8 @@ enum class ChangeKind : std::uint8_t { added, removed, changed };
 struct Change {
   ChangeKind kind{};
   /// The block or local value, such as `aws_instance.web` or `local.x`, in the form that
-  /// `Document::at` accepts. Empty for a change to the file itself.
+  /// `Document::at` accepts. Empty for a change to the file itself. The address of a `moved` or
+  /// an `import` block includes the instance key.
   std::string address{};
   /// The path within it, such as `tags.Name` or `ebs_block_device[1].volume_size`, or `//` for
   /// comments. Empty if the whole block or local value is affected.

@@ -321,7 +321,7 @@ Verdict count_is(const detail::TestedPlans& plan, const Selector& selector, std:
 
 /// Passes if each of the `owners` in `plan`, if any, has a `link` from one of `partners` that
 /// matches `expected`. The failure lists each owner without one. An offline plan needs a mock that
-/// computes their ids.
+/// computes their ids. The result is "cannot tell" if two owners have the same id.
 ///
 ///     each_has(plan, creates("aws_vpc"), creates("aws_flow_log"), {"vpc_id"})
 template <std::same_as<Expectation>... Expectations>

@@ -347,6 +347,19 @@ BOOST_AUTO_TEST_CASE(large_json_in_a_string_gets_the_same_report_as_small_json) 
                  "~ panels[0].at.y[1]: 3 -> 4"));
 }
 
+BOOST_AUTO_TEST_CASE(a_default_in_a_type_is_secret_wherever_its_reader_stands) {
+  const std::string variable =
+      "variable db { type = object({ pin = optional(string, \"Zq8xT4mw9Lk2\") }) }\n";
+  const std::string reader = resource("r", "password = var.db");
+  for (const std::string& both : {variable + reader, reader + variable}) {
+    const std::string changed = both + resource("s", "# log in with Zq8xT4mw9Lk2\nv = 1");
+    for (const std::string& before : {both + resource("s", "v = 1"), reader}) {
+      const std::string report = between_files(before, changed).text();
+      BOOST_TEST((has(report, "t.s") && !has(report, "Zq8x")), report);
+    }
+  }
+}
+
 BOOST_AUTO_TEST_CASE(an_unchanged_block_makes_a_changed_value_secret) {
   const auto with = [](const std::string& pin) {
     return "locals { pin = \"" + pin + "\" }\n" + resource("r", "password = local.pin");

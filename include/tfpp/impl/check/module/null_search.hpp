@@ -41,9 +41,16 @@ struct TestedModule {
 /// optional attribute, decoded data or a part of another root's output.
 class NullSearch {
  public:
+  /// Later calls reuse what it has learned about the values that `value` refers to.
   /// @param block the top-level block that has the value
-  static bool finds(const ValueReader& value, const BlockView& block, const TestedModule& module) {
-    return NullSearch().search(value, block, module);
+  bool finds(const ValueReader& value, const BlockView& block, const TestedModule& module) {
+    origin_ = block;
+    depends_on_origin_ = false;
+    added_.clear();
+    const bool is_found = value.exists() && in_new_value(value, {block, &module}, std::nullopt);
+    if (depends_on_origin_)
+      for (const Seen::iterator entry : added_) seen_.erase(entry);
+    return is_found;
   }
 
   /// Like `finds`, but only for a null that the configuration spells out and passes on whole, as in
@@ -52,7 +59,7 @@ class NullSearch {
                           const TestedModule& module) {
     NullSearch plain;
     plain.only_plain_ = true;
-    return plain.search(value, block, module);
+    return plain.finds(value, block, module);
   }
 
   /// Returns a search that passes over each `null` that the configuration spells out.
@@ -91,16 +98,6 @@ class NullSearch {
 
   using Seen = std::map<std::tuple<const TestedModule*, const void*, Sought, std::size_t>, bool>;
 
-  bool search(const ValueReader& value, const BlockView& block, const TestedModule& module) {
-    origin_ = block;
-    depends_on_origin_ = false;
-    added_.clear();
-    const bool is_found = in_value(value, {block, &module}, std::nullopt);
-    if (depends_on_origin_)
-      for (const Seen::iterator entry : added_) seen_.erase(entry);
-    return is_found;
-  }
-
   void add_nullable(const BlockView& body, const Site& site, std::vector<std::string_view>& names,
                     const std::set<std::string_view>& known) {
     for (const ArgumentView& one : body.arguments())
@@ -112,7 +109,7 @@ class NullSearch {
   }
   void add_nullable(std::string_view name, const ValueReader& value, const Site& site,
                     std::vector<std::string_view>& names) {
-    if (value.is_expr() && search(value, site.block, *site.module)) names.push_back(name);
+    if (value.is_expr() && finds(value, site.block, *site.module)) names.push_back(name);
     for (const ValueReader element : if_literal(value)) add_nullable({}, element, site, names);
     for (const ObjectMember& one : if_literal(value).members())
       add_nullable(one.name, one.value, site, names);

@@ -222,8 +222,8 @@ class SubjectSearch {
       std::vector<std::string_view> names = block.labels();
       if (block.row() == grammar::provider_block) names.push_back(alias_of(node_of(block)));
       if (!Access::selects(selector_, names)) continue;
-      Candidate& found = found_.emplace_back(
-          Candidate{block.address(), {}, TestedValue(block, schema_of(block, document), &module)});
+      Candidate& found = found_.emplace_back(Candidate{
+          block.address(), {}, TestedValue(block, schema_of(block, document), &module, &nulls_)});
       if (block.row() == grammar::module_block) {
         const auto child = module.called.find(block.label(0));
         called_.insert(child == module.called.end() ? nullptr : child->second->document);
@@ -303,6 +303,7 @@ class SubjectSearch {
   std::shared_ptr<const ModuleTrees> trees_{};
   std::shared_ptr<const SubjectSecrets> secrets_{};
   TestedModule scope_{};
+  NullSearch nulls_{};
   std::vector<std::shared_ptr<const BlockIndex>> indexes_{};
 };
 

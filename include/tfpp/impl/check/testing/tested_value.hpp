@@ -23,6 +23,7 @@
 namespace tfpp::detail {
 
 struct TestedSecrets;
+class NullSearch;
 struct TestedModule;
 
 /// Prepares a value for a message: hides its passwords, and truncates it at a character boundary.
@@ -99,9 +100,10 @@ class TestedValue {
   explicit TestedValue(EvaluatedValue primitive) { hold(std::move(primitive)); }
   /// Creates the place of an object in a plan. `marks` must outlive it.
   TestedValue(ValueRef value, const PlanMarks& marks, SchemaItem schema);
-  /// Creates the place of a top-level block. `module` must outlive it.
+  /// Creates the place of a top-level block. `module` and `nulls` must outlive it.
+  /// @param nulls Not null if there is a `module`. The blocks of one predicate share it.
   explicit TestedValue(const BlockView& block, SchemaItem schema = {},
-                       const TestedModule* module = nullptr);
+                       const TestedModule* module = nullptr, NullSearch* nulls = nullptr);
 
   /// Returns the kind of the value. A single block is also a list of one, and the reverse.
   [[nodiscard]] Found form(Wanted wanted = Wanted::anything) const;
@@ -249,6 +251,7 @@ class TestedValue {
   const TestedSecrets* secrets_ = nullptr;
   const PlanMarks* marks_ = nullptr;
   const TestedModule* module_ = nullptr;
+  NullSearch* nulls_ = nullptr;
   BlockRef top_{};
 };
 

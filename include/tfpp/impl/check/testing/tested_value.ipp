@@ -57,8 +57,8 @@ TFPP_INLINE TestedValue::TestedValue(ValueRef value, const PlanMarks& marks, Sch
 }
 
 TFPP_INLINE TestedValue::TestedValue(const BlockView& block, SchemaItem schema,
-                                     const TestedModule* module)
-    : type_(schema.type()), is_element_(true), module_(module), top_(node_of(block)) {
+                                     const TestedModule* module, NullSearch* nulls)
+    : type_(schema.type()), is_element_(true), module_(module), nulls_(nulls), top_(node_of(block)) {
   hold({block});
   labels_ = block.label_count();
 }
@@ -77,6 +77,7 @@ TFPP_INLINE TestedValue TestedValue::part(SchemaType type, SchemaItem item) cons
   out.secrets_ = secrets_;
   out.marks_ = marks_;
   out.module_ = module_;
+  out.nulls_ = nulls_;
   out.top_ = top_;
   return out;
 }
@@ -236,7 +237,7 @@ TFPP_INLINE std::optional<bool> TestedValue::is_set() const {
       (!is_in_plan() || marks_->is_offline))
     return std::nullopt;
   if (module_ != nullptr && is_expression() &&
-      NullSearch::finds(reader(), BlockView(top_), *module_))
+      nulls_->finds(reader(), BlockView(top_), *module_))
     return std::nullopt;
   return true;
 }

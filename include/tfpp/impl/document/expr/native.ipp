@@ -15,7 +15,6 @@
 namespace tfpp {
 namespace detail {
 
-/// Rejects source that is too long for the 32-bit offsets in a `SyntaxTree`.
 TFPP_INLINE ParsedSyntax parse(std::string_view text, Lexer::Start start) {
   check_syntax_size(text);
   SyntaxTree tree;

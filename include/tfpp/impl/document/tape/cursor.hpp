@@ -408,6 +408,11 @@ class Items : public NodeRange<ItemRef> {
   [[nodiscard]] NodeRange<BlockRef> blocks() const noexcept { return {first_, end_}; }
   [[nodiscard]] NodeRange<CommentRef> comments() const noexcept { return {first_, end_}; }
 
+  /// Returns the node that corresponds to `node` of `original`, of which these items are a copy.
+  [[nodiscard]] NodeRef counterpart(Items original, NodeRef node) const noexcept {
+    return NodeRef(NodeBytes{bytes().data() + (node.first_byte() - original.bytes().data())});
+  }
+
   /// Returns whether a node at any depth is stored like `node`.
   [[nodiscard]] bool has_copy_of(NodeRef node) const noexcept {
     return may_hold_text(node.bytes());

@@ -42,7 +42,7 @@ struct SecretSources {
   std::function<bool(std::string_view, std::string_view)> is_secret_input{};
 };
 
-/// Puts documents into a `SecretGraph`, and marks what docs/reference/reports.md calls secret. A
+/// Puts documents into a `SecretGraph`, and marks the secrets; see docs/reference/reports.md. A
 /// name such as `var.password` counts in all the documents, whichever module each belongs to. Other
 /// code asks `SecretIndex`.
 class SecretWalk {
@@ -67,14 +67,16 @@ class SecretWalk {
   /// What a document may have to hide. It is valid as long as the document is.
   struct Candidates {
     struct Range {
-      std::size_t begin;
-      std::size_t end;
+      std::size_t begin = 0;
+      std::size_t end = 0;
+      /// False if more than the block's own text has decided its candidates, or if it has comments.
+      bool may_be_shared = false;
     };
 
     const Document* document = nullptr;
     PlainArray<Candidate> values{};
     LeanVector<SecretComments::Comment> comments{};
-    /// The `values` of each block whose text alone has decided them, by its entry in the document.
+    /// The `values` of each block, by its entry in the document.
     PlainArray<Range> of_block{};
   };
 
@@ -95,7 +97,7 @@ class SecretWalk {
   Candidates add(const Document& document, const SecretSources& sources,
                  const Candidates* earlier = nullptr) {
     candidates_.document = &document;
-    candidates_.of_block = {tree_of(document).entries().size(), unshared};
+    candidates_.of_block = {tree_of(document).entries().size(), Candidates::Range{}};
     const SecretExpressions::TemplateTest test(sources.is_secret_template);
     const Source& source = DocumentAccess::source(document);
     const SensitiveArguments* const schemas =
@@ -188,17 +190,15 @@ class SecretWalk {
   /// A description is hidden where it is written, but not in its sources or its copies.
   enum class Stored : std::uint8_t { nothing, description, secret };
 
-  static constexpr Candidates::Range unshared{1, 0};
-
   void add_or_share(const BlockView& block, const Candidates* earlier) {
-    const bool is_plain = sensitive_.empty() && !stores_secret_;
-    if (is_plain && earlier != nullptr && share(*earlier)) return;
+    const bool depends_only_on_text = sensitive_.empty() && !stores_secret_;
+    if (depends_only_on_text && earlier != nullptr && share(*earlier)) return;
     const std::size_t begin = candidates_.values.size();
     add_block(block);
     const std::uint32_t entry = entry_in(*candidates_.document);
-    if (is_plain && comments_.empty() && entry != BlockTree::none &&
+    if (depends_only_on_text && comments_.empty() && entry != BlockTree::none &&
         block_of(*candidates_.document, entry) == block_)
-      candidates_.of_block[entry] = {begin, candidates_.values.size()};
+      candidates_.of_block[entry] = {begin, candidates_.values.size(), true};
     add_comments(std::exchange(comments_, {}), around_);
   }
 
@@ -212,13 +212,12 @@ class SecretWalk {
   bool share(const Candidates& earlier) {
     const std::uint32_t entry = entry_in(*earlier.document);
     if (entry == BlockTree::none) return false;
-    const auto [begin, end] = earlier.of_block[entry];
+    const auto [begin, end, may_be_shared] = earlier.of_block[entry];
     const Items copy = block_of(*earlier.document, entry).items();
-    if (begin > end || !copy.is_copy_of(block_.items())) return false;
+    if (!may_be_shared || !copy.is_copy_of(block_.items())) return false;
     for (std::size_t at = begin; at != end; ++at) {
       Candidate own = earlier.values[at];
-      own.node = NodeRef(
-          NodeBytes{block_.items().bytes().data() + (own.node.first_byte() - copy.bytes().data())});
+      own.node = block_.items().counterpart(copy, own.node);
       candidates_.values.push_back(own);
     }
     return true;
@@ -317,7 +316,7 @@ class SecretWalk {
     if (const ValueReader type = block.get("type");
         type.exists() && (node_of(type).is_text() || node_of(type).is_expression())) {
       const Part defaults = add_parsed(node_of(type), parse_expression(node_of(type).text()));
-      if (graph_.is_secret(name)) graph_.mark(defaults);
+      graph_.link(name, Role::operand, defaults);
     }
   }
 
