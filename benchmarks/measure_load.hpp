@@ -61,7 +61,7 @@ inline std::string text_with_small_blocks() {
        {"aws_instance", "aws_subnet", "aws_sqs_queue", "aws_route53_record", "aws_eip"}) {
     boost::json::object& blocks = types[type].emplace_object();
     for (std::size_t i = 0; i < 1'000; ++i) {
-      blocks["r" + std::to_string(i)] = {
+      blocks[std::to_string(i).insert(0, 1, 'r')] = {
           {"vpc_id", "${aws_vpc.main.id}"},
           {"name", "web-" + std::to_string(i) + ".${var.domain}"},
           {"size", i},
@@ -92,14 +92,18 @@ inline void measure_load_against_parse(const Settings& settings, Style style,
                                        const std::string& name, Report& report) {
   const std::string text = workload_handwritten(usual_n, style);
   std::vector<double> load;
+  std::vector<double> usual;
   std::vector<double> parse;
   for (std::size_t run = 0; run < 4 * settings.runs; ++run) {
     load.push_back(seconds_to_load(text));
+    usual.push_back(seconds_to_parse_with_default_allocator(text));
     parse.push_back(seconds_to_parse(text));
   }
   const Measured megabytes = static_cast<double>(text.size()) / 1e6;
   report.add(Row{"load / boost::json::parse, monotonic resource, " + name, "x", Bar::at_most,
                  load_bar, ratio(minimum(load), minimum(parse)), "Boost.JSON as a shared library"});
+  report.add(Row{"load / boost::json::parse, default allocator, " + name, "x", Bar::none, 0,
+                 ratio(minimum(load), minimum(usual))});
   report.add(Row{"  load, " + name, "MB/s", Bar::none, 0, ratio(megabytes, minimum(load))});
   report.add(
       Row{"  boost::json::parse, " + name, "MB/s", Bar::none, 0, ratio(megabytes, minimum(parse))});

@@ -88,6 +88,7 @@ def main(arguments: list[str]) -> None:
     with tempfile.TemporaryDirectory() as folder:
         scratch = Path(folder)
         measure_readme(scratch)
+        measure_header_only(scratch, "comparison", (HERE / "compare.cpp").read_text("utf-8"), "-lboost_json")
         measure_pair(scratch, "quickstart", "-O0", [])
         measure_pair(scratch, "quickstart", "-O2", [])
         measure_pair(scratch, "verify", "-O0", WITH_BOOST_JSON)
