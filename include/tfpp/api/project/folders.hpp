@@ -369,8 +369,8 @@ class Root : public ProjectFolder<Root> {
 
   /// Returns the outputs of another root, which must then be applied first. The project writes one
   /// `terraform_remote_state` block for it, from the backend that `other` has in the project,
-  /// without its credentials. For the `exec` of a `kubernetes` backend, OpenTofu and Terraform
-  /// before 1.10 expect another shape, so save with that target.
+  /// without its credentials. If that backend is `kubernetes` with `exec`, OpenTofu and Terraform
+  /// before 1.10 expect another shape, so name your version in the `target` of the save.
   ///
   ///     app.read(network).attr("vpc_id")  // data.terraform_remote_state.network.outputs.vpc_id
   ///

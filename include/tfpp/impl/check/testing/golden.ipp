@@ -33,9 +33,7 @@ inline bool is_env_flag_set(const char* variable) {
 /// Compares a document's text with a file, and updates the file on request.
 class GoldenFile {
  public:
-  explicit GoldenFile(const PathText& path) : path_(path) {
-    expected_ = read_file(path_, error_);
-  }
+  explicit GoldenFile(const PathText& path) : path_(path) { expected_ = read_file(path_, error_); }
 
   [[nodiscard]] testing::Verdict compare(const Document& document,
                                          const WriteOptions& options) const {

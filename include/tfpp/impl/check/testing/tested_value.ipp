@@ -58,7 +58,11 @@ TFPP_INLINE TestedValue::TestedValue(ValueRef value, const PlanMarks& marks, Sch
 
 TFPP_INLINE TestedValue::TestedValue(const BlockView& block, SchemaItem schema,
                                      const TestedModule* module, NullSearch* nulls)
-    : type_(schema.type()), is_element_(true), module_(module), nulls_(nulls), top_(node_of(block)) {
+    : type_(schema.type()),
+      is_element_(true),
+      module_(module),
+      nulls_(nulls),
+      top_(node_of(block)) {
   hold({block});
   labels_ = block.label_count();
 }
@@ -236,8 +240,7 @@ TFPP_INLINE std::optional<bool> TestedValue::is_set() const {
   if (value_.is_list() && value_.empty() && may_be_blocks_ && !item_ &&
       (!is_in_plan() || marks_->is_offline))
     return std::nullopt;
-  if (module_ != nullptr && is_expression() &&
-      nulls_->finds(reader(), BlockView(top_), *module_))
+  if (module_ != nullptr && is_expression() && nulls_->finds(reader(), BlockView(top_), *module_))
     return std::nullopt;
   return true;
 }

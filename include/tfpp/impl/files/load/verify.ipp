@@ -27,8 +27,7 @@ TFPP_INLINE Verification verify(const Document& document, const WriteOptions& op
   // Let the loader report missing items instead of having the writer throw.
   WriteOptions write_options = options;
   write_options.override_file = true;
-  Loaded loaded =
-      detail::load_json(to_json(document, write_options), load_options);
+  Loaded loaded = detail::load_json(to_json(document, write_options), load_options);
   Difference differences = diff(document, loaded.partial(), {.schemas = options.schemas});
   return {std::move(loaded).diagnostics(), std::move(differences)};
 }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/base/lean_vector.hpp>
-#include <tfpp/impl/base/lean_map.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/lean_map.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/base/output.hpp>
 #include <tfpp/impl/base/stable_sort.hpp>
 #include <tfpp/impl/language/diagnostic/json_report.hpp>

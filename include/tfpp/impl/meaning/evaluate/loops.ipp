@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/base/lean_map.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/lean_map.hpp>
 #include <tfpp/impl/meaning/evaluate/evaluator.hpp>
 #include <tfpp/impl/meaning/evaluate/mismatch.hpp>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/language/grammar/type_conversion.hpp>
 #include <tfpp/impl/meaning/evaluate/unify.hpp>
 
