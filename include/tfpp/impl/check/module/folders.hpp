@@ -6,6 +6,7 @@
 #include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/impl/check/module/providers.hpp>
 #include <tfpp/load_directory.hpp>
+#include <tfpp/schema.hpp>
 
 #include <cstddef>
 #include <deque>
