@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: BSL-1.0
-# CMake 3.24 added VERIFY_INTERFACE_HEADER_SETS.
-cmake_minimum_required(VERSION 3.24)
+cmake_minimum_required(VERSION 4.4)
 
 # version.hpp is the only source of the version.
 file(STRINGS include/tfpp/version.hpp version_lines
@@ -14,17 +13,20 @@ project(tfpp
   LANGUAGES CXX)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS include/tfpp/version.hpp)
 
+# tfpp has no C++ modules. Scanning for them would preprocess every source twice.
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
+
 option(TFPP_CORE_ONLY "Provide only tfpp::core and tfpp::compiled_core, which need no Boost" OFF)
 option(TFPP_INSTALL "Generate install rules for tfpp" ${PROJECT_IS_TOP_LEVEL})
 
 file(GLOB_RECURSE tfpp_headers CONFIGURE_DEPENDS include/tfpp/*.hpp include/tfpp/*.ipp
   include/tfpp/*.def)
 
-# The build tree provides the same as an installation: the headers and C++20. The only flag is for MSVC,
+# The build tree provides the same as an installation: the headers and C++23. The only flag is for MSVC,
 # whose default format has too few sections.
 add_library(tfpp_core INTERFACE)
 target_sources(tfpp_core INTERFACE FILE_SET HEADERS BASE_DIRS include FILES ${tfpp_headers})
-target_compile_features(tfpp_core INTERFACE cxx_std_20)
+target_compile_features(tfpp_core INTERFACE cxx_std_23)
 target_compile_options(tfpp_core INTERFACE $<$<COMPILE_LANG_AND_ID:CXX,MSVC>:/bigobj>)
 set_target_properties(tfpp_core PROPERTIES EXPORT_NAME core VERIFY_INTERFACE_HEADER_SETS OFF)
 add_library(tfpp::core ALIAS tfpp_core)

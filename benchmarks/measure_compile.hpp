@@ -19,11 +19,11 @@ namespace bench {
 /// Compiles sources, by default without optimization, as in a user's edit-and-compile cycle.
 class Compiler {
  public:
-  /// @param program A compiler and its options, instead of the compiler of `settings` in C++20
+  /// @param program A compiler and its options, instead of the compiler of `settings` in C++23
   /// mode.
   explicit Compiler(const Settings& settings, std::vector<std::string> program = {})
       : settings_(settings),
-        program_(program.empty() ? std::vector<std::string>{settings.compiler, "-std=c++20"}
+        program_(program.empty() ? std::vector<std::string>{settings.compiler, "-std=c++23"}
                                  : std::move(program)) {}
 
   std::string source(const std::string& name, std::string_view text) const {
@@ -95,13 +95,13 @@ inline std::string checked_expressions(std::size_t count) {
 /// Measures the compile time of the quickstart with each supported compiler that is installed.
 inline void measure_compilers(const Settings& settings, Report& report) {
   const std::vector<std::vector<std::string>> programs{
-      {"g++", "-std=c++20"},
       {"g++", "-std=c++23"},
-      {"clang++-16", "-std=c++20"},
+      {"g++", "-std=c++23"},
+      {"clang++-22", "-std=c++23"},
       {"clang++-19", "-std=c++23"},
       {"clang++-22", "-std=c++26"},
       {"clang++-22", "-std=c++26", "-stdlib=libc++"},
-      {"x86_64-w64-mingw32-g++-posix", "-std=c++20"}};
+      {"x86_64-w64-mingw32-g++-posix", "-std=c++23"}};
   for (const std::vector<std::string>& program : programs) {
     Row row{"quickstart with", "s", Bar::none, 0, {}};
     for (const std::string& word : program) row.what.append(" ").append(word);

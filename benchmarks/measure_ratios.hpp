@@ -99,7 +99,7 @@ class CompileRatios {
   }
 
   [[nodiscard]] Compiler with(Flags flags) const {
-    flags.insert(flags.begin(), {compiler_, "-std=c++20"});
+    flags.insert(flags.begin(), {compiler_, "-std=c++23"});
     return Compiler(settings_, flags);
   }
 
@@ -159,11 +159,11 @@ class CompileRatios {
 
 inline void measure_ratios(const Settings& settings, Report& report) {
   CompileRatios(settings, settings.compiler, report).measure();
-  const std::string clang = "clang++-16";
+  const std::string clang = "clang++-22";
   if (run_process({clang, "--version"}).succeeded) {
     CompileRatios(settings, clang, report).measure();
   } else {
-    report.add(Row{"the same with clang++-16", "x", Bar::none, 0, {}, "not installed"});
+    report.add(Row{"the same with clang++-22", "x", Bar::none, 0, {}, "not installed"});
   }
 }
 

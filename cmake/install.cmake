@@ -136,7 +136,7 @@ if(PROJECT_IS_TOP_LEVEL)
   set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
   set(CPACK_DEBIAN_PACKAGE_SECTION libdevel)
   set(CPACK_DEBIAN_PACKAGE_DESCRIPTION
-    "A C++20 library and a command for writing, loading and checking Terraform files.")
+    "A C++23 library and a command for writing, loading and checking Terraform files.")
   set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
   if(TARGET tfpp)
     set(boost_suffix ${Boost_VERSION_MAJOR}.${Boost_VERSION_MINOR}-dev)

@@ -3,7 +3,7 @@
 # compiler and flags, and only if a target links them.
 
 # The functions run with these policies, whichever version the calling project asks for.
-cmake_policy(VERSION 3.24)
+cmake_policy(VERSION 4.4)
 
 # tfpp_sources(VARIABLE FOLDER GROUP...): sets VARIABLE to the sources of these groups in FOLDER.
 function(tfpp_sources variable folder)

@@ -2,7 +2,7 @@
 # Defines the optional target with the Terraform functions that need an outside library.
 
 # The functions run with these policies, whichever version the calling project asks for.
-cmake_policy(VERSION 3.24)
+cmake_policy(VERSION 4.4)
 
 # tfpp_add_functions(FOLDER): defines tfpp_functions from FOLDER/functions if its libraries are found.
 # Otherwise sets tfpp_functions_MISSING to a sentence that names them.

@@ -3,7 +3,7 @@
 # contains generate/, and TFPP_INSTALLED_PROGRAM, where the tfpp tool may have been installed.
 
 # The function runs with these policies, whichever version the calling project asks for.
-cmake_policy(VERSION 3.24)
+cmake_policy(VERSION 4.4)
 
 # tfpp_add_generator_library(): defines tfpp_generator_code, which the tfpp tool links too.
 function(tfpp_add_generator_library)

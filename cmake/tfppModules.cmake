@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: BSL-1.0
 # Defines tfpp_install_modules(). Its target runs this file as a script.
 
-cmake_policy(VERSION 3.24)
+cmake_policy(VERSION 4.4)
 
 # tfpp_install_modules(NAME DIRECTORY FOLDER [PROGRAM tofu])
 #

@@ -2,7 +2,7 @@
 # Chooses between the static libraries of an installation and a build from its sources.
 
 # The functions run with these policies, whichever version the calling project asks for.
-cmake_policy(VERSION 3.24)
+cmake_policy(VERSION 4.4)
 
 # tfpp_abi_flags(VARIABLE TEXT): sets VARIABLE to the flags in TEXT that change the ABI or need a runtime
 # library. Generator expressions have no value yet, so those in them count too.
@@ -51,7 +51,7 @@ function(tfpp_abi_of target variable)
   set(CMAKE_TRY_COMPILE_TARGET_TYPE STATIC_LIBRARY)
   set(folder ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/tfpp_abi)
   try_compile(tfpp_abi_compiles ${folder} ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/tfppAbi.cpp
-    CMAKE_FLAGS "-DINCLUDE_DIRECTORIES=${includes}" COMPILE_DEFINITIONS ${flags} CXX_STANDARD 20
+    CMAKE_FLAGS "-DINCLUDE_DIRECTORIES=${includes}" COMPILE_DEFINITIONS ${flags} CXX_STANDARD 23
     COPY_FILE ${folder}.a)
   set(abi layout=unknown)
   if(tfpp_abi_compiles)

@@ -75,7 +75,7 @@ def join(programs: dict[Path, str]) -> str:
 def build(programs: dict[Path, str], library: Path, include: Path, scratch: Path) -> Path:
     source, program = scratch / "all.cpp", scratch / "all"
     source.write_text(join(programs), "utf-8")
-    done = run("g++", "-std=c++20", "-O0", "-w", "-fmax-errors=10", "-DTFPP_SEPARATE_COMPILATION", "-I", include,
+    done = run("g++", "-std=c++23", "-O0", "-w", "-fmax-errors=10", "-DTFPP_SEPARATE_COMPILATION", "-I", include,
                source, library, "-lboost_json", "-o", program)
     if done.returncode != 0:
         sys.exit(f"the programs do not compile:\n{done.stderr}")

@@ -29,7 +29,7 @@ def cpu_seconds(*command: str) -> float:
 
 
 def compile_time(source: Path, scratch: Path, *flags: str) -> float:
-    return cpu_seconds("g++", "-std=c++20", f"-I{ROOT}/include", str(source), *flags, "-o", str(scratch / "program"))
+    return cpu_seconds("g++", "-std=c++23", f"-I{ROOT}/include", str(source), *flags, "-o", str(scratch / "program"))
 
 
 def measure_header_only(scratch: Path, name: str, text: str, *flags: str) -> None:

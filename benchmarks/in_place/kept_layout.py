@@ -20,7 +20,7 @@ from pathlib import Path
 from convert_roots import PROJECT, Failure, check_out, init, run
 
 MANIFEST = ".tfpp-manifest.json"
-COMPILER = [os.environ.get("CXX", "g++"), "-std=c++20", "-DTFPP_SEPARATE_COMPILATION"]
+COMPILER = [os.environ.get("CXX", "g++"), "-std=c++23", "-DTFPP_SEPARATE_COMPILATION"]
 NAMED_BLOCKS = [r'^resource "(\w+)" "([\w-]+)"', r'^(module) "([\w-]+)"']
 # The first letter of a string. Other values of these arguments would be invalid, or would name another state.
 VALUE = r'^[ \t]+(?!(?:source|alias|type|bucket|key|region|prefix|path)\b)\w+ *= *"([A-Za-y])'

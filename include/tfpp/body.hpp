@@ -183,7 +183,6 @@ class FluentBody : public detail::BodyStore {
   /// @cond
   TFPP_MISTAKE("call set_arguments(object), or set(name, value) for each argument",
                Derived& set(const ValueView&));
-  TFPP_REJECT_DESIGNATED_OBJECT(Name);
   TFPP_MISTAKE("write block(type, {}) for an empty block", Derived& block(const char*));
   /// @endcond
 
@@ -833,9 +832,6 @@ class Dynamic : public FluentBody<Dynamic> {
   /// the same way as `iterator`.
   Dynamic& set(const Name& name, const ValueView& value,
                std::source_location where = std::source_location::current()) & TFPP_LIFETIMEBOUND;
-  /// @cond
-  TFPP_REJECT_DESIGNATED_OBJECT(Name);
-  /// @endcond
 
   /// Sets the labels of the generated blocks, for block types that have labels.
   ///

@@ -281,10 +281,6 @@ class Object : public detail::StoredValue {
   /// @throws Error for any input that `Value` rejects.
   Object& set(const BasicKey<true>& key, const ValueView& value) & TFPP_LIFETIMEBOUND;
 
-  /// @cond
-  TFPP_REJECT_DESIGNATED_OBJECT(BasicKey<true>);
-  /// @endcond
-
   /// Adds a comment on its own line, after the members so far. Requires <tfpp/body.hpp>.
   ///
   ///     Object{{"a", 1}}.comment_here("b = 2")  // In HCL, the last line in the braces is # b = 2

@@ -188,7 +188,7 @@ class Grammar:
     def __init__(self, compiler):
         with tempfile.TemporaryDirectory() as folder:
             program = pathlib.Path(folder) / "grammar_rows"
-            subprocess.run([compiler, "-std=c++20", f"-I{root / 'include'}", "-o", str(program),
+            subprocess.run([compiler, "-std=c++23", f"-I{root / 'include'}", "-o", str(program),
                             str(root / "scripts/checks/grammar_rows.cpp")], check=True)
             lines = subprocess.run([str(program)], check=True, capture_output=True, text=True).stdout
         self.rows = {}
@@ -243,7 +243,7 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__.split("\n")[0])
     parser.add_argument("sources", help="a checkout, or a git directory")
     parser.add_argument("--revision", help="the commit of a git directory; defaults to HEAD")
-    parser.add_argument("--compiler", default="c++", help="a C++20 compiler")
+    parser.add_argument("--compiler", default="c++", help="a C++23 compiler")
     arguments = parser.parse_args()
     found = list(gaps(Sources(arguments.sources, arguments.revision), Grammar(arguments.compiler)))
     print("\n".join(found), end="\n" if found else "")

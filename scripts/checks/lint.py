@@ -20,7 +20,7 @@ from pathlib import Path
 UNLINTED = Path("scripts/checks/unlinted_files.txt")
 # Copies of what a release shipped, and what was generated from one. Only upgrade steps change them.
 FROZEN = re.compile(r"tests/docs/released/")
-CXX_FLAGS = ["-std=c++20", "-Iinclude", "-Isrc", "-Itests", "-Ibuild/tidy/tests/tfpp_generated",
+CXX_FLAGS = ["-std=c++23", "-Iinclude", "-Isrc", "-Itests", "-Ibuild/tidy/tests/tfpp_generated",
              "-Ibenchmarks", "-Itests/stored/data", "-Itests/docs/released/generated/classes",
              "-DBOOST_TEST_DYN_LINK", "-DTFPP_SEPARATE_COMPILATION", "-DTFPP_TEST_HAS_FUNCTIONS=1",
              '-DTFPP_TESTS=""', '-DTFPP_DOCS=""', '-DTFPP_COMMAND=""', '-DGUARD_SCHEMAS=""']
@@ -74,7 +74,7 @@ def tidy_commands(files: list[Path], scratch: Path) -> list[Command]:
         if group:
             units.insert(0, scratch / f"{name}.cpp")
             units[0].write_text("".join(f'#include "{file.resolve()}"  // NOLINT\n' for file in group))
-    program = next((name for name in (f"clang-tidy-{n}" for n in range(16, 31)) if shutil.which(name)), "clang-tidy-16")
+    program = next((name for name in (f"clang-tidy-{n}" for n in range(16, 31)) if shutil.which(name)), "clang-tidy-22")
     # The compiler spells a path as it was included, such as `tests/unit/check/../support/x.hpp`.
     names = "|".join(re.escape("/".join(file.parts[-2:])) for file in sources)
     return [[program, "--quiet", "--config-file=.clang-tidy", f"--header-filter=(^|/)({names})$", str(unit),

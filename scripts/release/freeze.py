@@ -248,7 +248,7 @@ def store_samples(release: str, samples: Path) -> None:
 def freeze_stored_formats(build: Build, scratch: Path, converted: Program) -> None:
     samples, writer = scratch / "samples", scratch / "write_samples"
     samples.mkdir()
-    run(build.compiler, "-std=c++20", "-DTFPP_SEPARATE_COMPILATION", f"-I{build.tree}/include", "-I.",
+    run(build.compiler, "-std=c++23", "-DTFPP_SEPARATE_COMPILATION", f"-I{build.tree}/include", "-I.",
         "-ffile-prefix-map=./=", HERE / "write_samples.cpp", "-o", writer, *build.libraries, folder=STORED)
     run(writer, samples, folder=STORED)
     project = RELEASED / converted.name

@@ -5,6 +5,8 @@
 #include <tfpp/impl/meaning/evaluate/linked/big_numbers.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/linked.hpp>
 
+// Otherwise Boost 1.81 defines std::numeric_limits<__float128>, which libstdc++ has too.
+#define BOOST_CSTDFLOAT_NO_LIBQUADMATH_SUPPORT
 #include <boost/multiprecision/cpp_int.hpp>
 
 #include <algorithm>

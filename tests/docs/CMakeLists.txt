@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: BSL-1.0
-set(compile ${CMAKE_CXX_COMPILER} -std=c++20 -Wall -Wextra -Werror
+set(compile ${CMAKE_CXX_COMPILER} -std=c++23 -Wall -Wextra -Werror
   -I${PROJECT_SOURCE_DIR}/include -DTFPP_SEPARATE_COMPILATION -pthread ${tfpp_linker_flag})
 set(library $<TARGET_FILE:tfpp_compiled_library>)
 set(tools $<TARGET_FILE:tfpp_run_program> $<TARGET_FILE:tfpp_compiled>)

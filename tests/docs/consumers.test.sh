@@ -37,7 +37,7 @@ for block in installing/*.cmake; do
   grep -qE 'add_subdirectory|find_package.*COMPONENTS core' "$block" || continue
   rm -rf built
   {
-    printf 'cmake_minimum_required(VERSION 3.24)\nproject(app LANGUAGES CXX)\n'
+    printf 'cmake_minimum_required(VERSION 4.4)\nproject(app LANGUAGES CXX)\n'
     printf 'add_executable(app main.cpp)\n'
     cat "$block"
   } >app/CMakeLists.txt

@@ -28,7 +28,7 @@ find_package(Boost CONFIG REQUIRED json)
 add_library(prebuilt INTERFACE)
 add_library(tfpp::compiled_library ALIAS prebuilt)
 target_include_directories(prebuilt INTERFACE include)
-target_compile_features(prebuilt INTERFACE cxx_std_20)
+target_compile_features(prebuilt INTERFACE cxx_std_23)
 target_compile_definitions(prebuilt INTERFACE TFPP_SEPARATE_COMPILATION)
 target_link_libraries(prebuilt INTERFACE "$library" Boost::json)
 END

@@ -84,7 +84,7 @@ class Build:
     def steps_for(self, program: Program) -> list[list[str]]:
         """Warnings are off, because a release may deprecate a name."""
         compile_ = ["ccache"] * bool(shutil.which("ccache")) + [
-            self.compiler, "-std=c++20", "-w", f"-I{self.tree}/include", "-I.", "-DBOOST_TEST_DYN_LINK",
+            self.compiler, "-std=c++23", "-w", f"-I{self.tree}/include", "-I.", "-DBOOST_TEST_DYN_LINK",
             *["-DTFPP_SEPARATE_COMPILATION"] * (not program.header_only), *program.flags, "-c"]
         link = [self.compiler, *["-fuse-ld=lld"] * bool(shutil.which("ld.lld"))]
         units = sorted({source for sources in program.executables.values() for source in sources})

@@ -43,7 +43,7 @@ def output_of(*command, text=None):
 def lines_by_file(*headers):
     source = "".join(f"#include <tfpp/{header}.hpp>\n" for header in headers)
     counts, file, number = {}, None, 0
-    for line in output_of(COMPILER, "-std=c++20", "-Iinclude", SEPARATE, "-E", "-xc++", "-", text=source).splitlines():
+    for line in output_of(COMPILER, "-std=c++23", "-Iinclude", SEPARATE, "-E", "-xc++", "-", text=source).splitlines():
         if marker := re.match(r'# \d+ "(.*)"', line):
             file = marker[1]
             counts.setdefault(file, set())
@@ -59,7 +59,7 @@ def functions_of(program, *flags):
     """Returns the position, size and name of each function in the program's object."""
     with tempfile.TemporaryDirectory() as folder:
         target = str(Path(folder, "program.o"))
-        output_of(COMPILER, "-std=c++20", "-Iinclude", *flags, "-c", f"benchmarks/compile/{program}.cpp", "-o", target)
+        output_of(COMPILER, "-std=c++23", "-Iinclude", *flags, "-c", f"benchmarks/compile/{program}.cpp", "-o", target)
         rows = [line.split(None, 7) for line in output_of("readelf", "-CsW", target).splitlines()]
     return [((row[6], row[1]), int(row[2], 0), row[7]) for row in rows if row[3:4] == ["FUNC"] and row[6] != "UND"]
 

@@ -12,7 +12,7 @@ function(tfpp_add_constraints)
     cmake_path(REPLACE_EXTENSION name "")
     add_test(NAME constraints/${name}
       COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check.sh ${CMAKE_CURRENT_SOURCE_DIR}/${file}
-        ${CMAKE_CXX_COMPILER} -std=c++20 -I${PROJECT_SOURCE_DIR}/include -DTFPP_SEPARATE_COMPILATION
+        ${CMAKE_CXX_COMPILER} -std=c++23 -I${PROJECT_SOURCE_DIR}/include -DTFPP_SEPARATE_COMPILATION
         ${arg_FLAGS})
     set_tests_properties(constraints/${name} PROPERTIES LABELS constraints ENVIRONMENT TFPP_CASE_STRIDE=8)
   endforeach()

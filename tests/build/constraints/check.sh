@@ -10,8 +10,7 @@
 # Each section must fail with a matching message. Otherwise an unrelated error, such as a misspelled
 # name, would pass the test. With expect-first-error, the pattern must match the first error line,
 # which is the line that users read. With expect-short-error, the whole output may have at most 15
-# lines, apart from those that list the including files. In `REMEDY || OTHER`, g++ before 14 must print the remedy.
-# Other compilers refuse that code by themselves, in their own words.
+# lines, apart from those that list the including files.
 # TFPP_CASE_STRIDE=N compiles only the first case and every Nth, counted from TFPP_TEST_SEED, unless
 # TFPP_TEST_EXHAUSTIVE is 1.
 set -uo pipefail
@@ -50,8 +49,6 @@ matches() {
   if [[ $1 == first ]]; then grep -m1 'error:' <<<"$3" | grep -qE -- "$2"; else grep -qE -- "$2" <<<"$3"; fi
 }
 
-is_old_gcc=$("$1" -E -P -x c++ - <<<$'#if !defined(__clang__) && __GNUC__ < 14\nyes\n#endif' | tr -d '[:space:]')
-
 stride=${TFPP_CASE_STRIDE:-1}
 [[ ${TFPP_TEST_EXHAUSTIVE:-} != 1 ]] || stride=1
 seen=0
@@ -59,7 +56,6 @@ count=0
 while read -r name lines pattern; do
   [[ -n $name ]] || continue
   ((seen++ == 0 || (seen + ${TFPP_TEST_SEED:-0}) % stride == 0)) || continue
-  if [[ $is_old_gcc ]]; then pattern=${pattern%% || *}; else pattern=${pattern/ || /|}; fi
   count=$((count + 1))
   if [[ -z $pattern ]]; then
     fail "$name has no '// expect-error: ...'"

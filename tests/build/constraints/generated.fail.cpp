@@ -442,7 +442,7 @@ void f(Server& s) { s.zones({.a = "x"}); }
 #endif
 
 #ifdef CASE_wrong_order
-// expect-short-error: write Module\("name", \{.cidr = \.\.\., .owner = \.\.\.}\) || declaration order
+// expect-short-error: write Module\("name", \{.cidr = \.\.\., .owner = \.\.\.}\)|declaration order
 void f() { (void)network::Module("a", {.owner = "o", .cidr = "c"}); }
 #endif
 
@@ -489,22 +489,22 @@ void f(network::Module& m) { m.rules({{.cidrs = {"a"}, .port = 1, .note = "n"}})
 #endif
 
 #ifdef CASE_optional_with_designators
-// expect-error: (argument is optional.*names::backup\)|names::backup[,>].*argument is optional) || exactly these arguments|no matching function
+// expect-error: (argument is optional.*names::backup\)|names::backup[,>].*argument is optional)|exactly these arguments|no matching function
 void f(Server& s) { s.disk({.size = 1, .backup = {.days = 1}}); }
 #endif
 
 #ifdef CASE_inner_block_requires_nothing
-// expect-first-error: backup has only optional.*it\.days\( || no matching|cannot convert|non-aggregate
+// expect-first-error: backup has only optional.*it\.days\(|no matching|cannot convert|non-aggregate
 void f(Server::Disk& d) { d.backup({.days = 1}); }
 #endif
 
 #ifdef CASE_object_requires_nothing
-// expect-first-error: tuning has only optional.*it\.labels\(\.\.\.\)\.mtu\( || no matching|cannot convert|non-aggregate
+// expect-first-error: tuning has only optional.*it\.labels\(\.\.\.\)\.mtu\(|no matching|cannot convert|non-aggregate
 void f(network::Module& m) { m.tuning({.mtu = 1, .labels = {{"a", "b"}}}); }
 #endif
 
 #ifdef CASE_elements_require_nothing
-// expect-first-error: probes has only optional.*it\.path\( || no matching|cannot convert|non-aggregate|only required
+// expect-first-error: probes has only optional.*it\.path\(|no matching|cannot convert|non-aggregate|only required
 void f(network::Module& m) { m.probes({{.path = "a"}, {.path = "b"}}); }
 #endif
 
@@ -524,7 +524,7 @@ void f(network::Module& m) { m.subnets("a", {.bitz = 1}); }
 #endif
 
 #ifdef CASE_designators_in_map_of_objects
-// expect-error: names::subnets || no matching|cannot convert|non-aggregate
+// expect-error: names::subnets|no matching|cannot convert|non-aggregate
 void f(network::Module& m) { m.subnets({{"a", {.bits = 1}}}); }
 #endif
 
@@ -539,12 +539,12 @@ void f(network::Module& m) { m.extras({{{"a", 1}}, {{"a", 2}}}); }
 #endif
 
 #ifdef CASE_optional_with_several_designators
-// expect-error: (argument is optional.*names::boot\)|names::boot[,>].*argument is optional) || exactly these arguments|no matching function
+// expect-error: (argument is optional.*names::boot\)|names::boot[,>].*argument is optional)|exactly these arguments|no matching function
 void f() { (void)Server("a", {.name = "n", .boot = {.key = "k", .size = 1}}); }
 #endif
 
 #ifdef CASE_designator_with_a_temporary_string
-// expect-first-error: deleted function|explicit constructor || required arguments go in braces
+// expect-first-error: deleted function|explicit constructor|required arguments go in braces
 void f(Server& s) { s.name({.text = std::string("a")}); }
 #endif
 

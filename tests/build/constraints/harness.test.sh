@@ -13,7 +13,7 @@ failed=0
 expect() {
   local output verdict=pass
   cat >"$folder/it.cpp"
-  output=$("$check" "$folder/it.cpp" "$compiler" -std=c++20) || verdict=fail
+  output=$("$check" "$folder/it.cpp" "$compiler" -std=c++23) || verdict=fail
   if [[ $verdict != "$1" || $output != *"$2"* ]]; then
     printf 'expected %s with "%s", got %s:\n%s\n' "$1" "$2" "$verdict" "$output"
     failed=1

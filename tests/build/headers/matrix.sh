@@ -33,5 +33,5 @@ try clang++-22 -std=c++26 -stdlib=libc++ examples/loops.cpp -o "$work/loops"
 examples/check.sh golden "$work/loops" || failed=1
 
 # g++ finds some warnings only when it inlines. The benchmarks cover -O3.
-for level in -O1 -O2 -Os; do try g++ -std=c++20 "$level" -c examples/json_block_types.cpp -o /dev/null; done
+for level in -O1 -O2 -Os; do try g++ -std=c++23 "$level" -c examples/json_block_types.cpp -o /dev/null; done
 exit "$failed"

@@ -23,7 +23,7 @@ refuse 'Under /sdl, MSVC rejects these calls; use the functions of impl/base/sys
 
 echo 'int main() {}' >"$work/main.cpp"
 cat >"$work/CMakeLists.txt" <<END
-cmake_minimum_required(VERSION 3.24)
+cmake_minimum_required(VERSION 4.4)
 project(app LANGUAGES CXX)
 set(CMAKE_CXX_COMPILER_ID MSVC)
 set(TFPP_CORE_ONLY ON)

@@ -10,7 +10,7 @@ project=$(mktemp -d)
 trap 'rm -rf "$project"' EXIT
 cp main.cpp "$project"
 {
-  printf 'cmake_minimum_required(VERSION 3.24)\nproject(app LANGUAGES CXX)\nadd_executable(app main.cpp)\n'
+  printf 'cmake_minimum_required(VERSION 4.4)\nproject(app LANGUAGES CXX)\nadd_executable(app main.cpp)\n'
   printf 'set_target_properties(app PROPERTIES OUTPUT_NAME consumer)\n'
   if [[ ${1:-} == cpm ]]; then
     printf 'include("%s")\n' "$TFPP_CPM"

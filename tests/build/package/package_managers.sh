@@ -10,12 +10,12 @@ trap 'rm -rf "$work"' EXIT
 
 mkdir "$work/app"
 cp main.cpp "$work/app"
-printf '%s\n' 'cmake_minimum_required(VERSION 3.24)' 'project(app LANGUAGES CXX)' 'find_package(tfpp REQUIRED COMPONENTS functions)' \
+printf '%s\n' 'cmake_minimum_required(VERSION 4.4)' 'project(app LANGUAGES CXX)' 'find_package(tfpp REQUIRED COMPONENTS functions)' \
   'add_executable(consumer main.cpp)' 'target_link_libraries(consumer PRIVATE tfpp::tfpp)' >"$work/app/CMakeLists.txt"
 
 with_conan() {
   export CONAN_HOME=$work/home
-  local options=(--no-remote -o 'tfpp/*:boost=system' -o 'tfpp/*:functions=True' -s compiler.cppstd=20) library
+  local options=(--no-remote -o 'tfpp/*:boost=system' -o 'tfpp/*:functions=True' -s compiler.cppstd=23) library
   conan profile detect
   printf 'from conan import ConanFile\nclass Empty(ConanFile):\n    pass\n' >"$work/conanfile.py"
   for library in libyaml/0.2.5 openssl/3.0.0 re2/20220601 utf8proc/2.8.0 zlib/1.2.13; do

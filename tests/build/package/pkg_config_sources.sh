@@ -12,5 +12,5 @@ read -ra sources < <(pkg-config --variable="$4" "$3")
 read -ra libraries < <(pkg-config --libs "$3")
 # One translation unit compiles in half the time.
 printf '#include "%s"\n' "$PWD"/*.cpp "${sources[@]}" >"$build/all.cpp"
-"${CXX:-g++}" -std=c++20 "${flags[@]}" "${@:5}" "$build/all.cpp" -o "$build/consumer" "${libraries[@]}"
+"${CXX:-g++}" -std=c++23 "${flags[@]}" "${@:5}" "$build/all.cpp" -o "$build/consumer" "${libraries[@]}"
 "$build/consumer" | diff ../expected.tf.json -

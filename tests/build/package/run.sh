@@ -87,12 +87,12 @@ recommends_the_tools() {
 # The single header must work without any other header of tfpp, and without RTTI.
 works_as_a_single_header() {
   mkdir -p "$work/single/tfpp" && "$source_dir/tools/single_header.py" >"$work/single/tfpp/tfpp.hpp" &&
-    g++ -std=c++20 -Wall -Wextra -Werror -fno-rtti -I"$work/single" main.cpp -o "$work/single/app" &&
+    g++ -std=c++23 -Wall -Wextra -Werror -fno-rtti -I"$work/single" main.cpp -o "$work/single/app" &&
     "$work/single/app" | diff expected.tf.json -
 }
 
 rejects_disabled_exceptions() {
-  ! output=$(g++ -std=c++20 -fno-exceptions -fsyntax-only -I"$source_dir/include" main.cpp 2>&1) &&
+  ! output=$(g++ -std=c++23 -fno-exceptions -fsyntax-only -I"$source_dir/include" main.cpp 2>&1) &&
     [[ $(grep -m 1 'error:' <<<"$output") == *'compile without -fno-exceptions'* ]]
 }
 

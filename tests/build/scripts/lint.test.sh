@@ -3,8 +3,8 @@
 # Tests that scripts/checks/lint.py finds a flaw in each kind of new file, and leaves the listed ones alone.
 set -euo pipefail
 root=$(realpath "$(dirname "${BASH_SOURCE[0]}")/../../..")
-for program in git clang-tidy-16 shellcheck flake8 mypy; do
-  command -v "$program" >/dev/null || { echo 'install git, clang-tidy-16, shellcheck, flake8 and mypy' && exit 77; }
+for program in git clang-tidy-22 shellcheck flake8 mypy; do
+  command -v "$program" >/dev/null || { echo 'install git, clang-tidy-22, shellcheck, flake8 and mypy' && exit 77; }
 done
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

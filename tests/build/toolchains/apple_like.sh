@@ -4,14 +4,14 @@
 # functions that are macros. This is no test on macOS itself.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
-if ! command -v micromamba >/dev/null || ! command -v clang++-16 >/dev/null; then
-  echo 'libc++ without std::stop_token: skipped (install clang-16 and micromamba)'
+if ! command -v micromamba >/dev/null || ! command -v clang++-22 >/dev/null; then
+  echo 'libc++ without std::stop_token: skipped (install clang-22 and micromamba)'
   exit 0
 fi
 # Debian's versions of libc++ exclude each other, and `.ci/run portability:matrix` needs a newer one.
 headers=build/libc++-16/include/c++/v1
 [[ -d $headers ]] || micromamba create -y -q -p "$PWD/build/libc++-16" -c conda-forge libcxx=16.0.0
-compile=(clang++-16 -std=c++20 -nostdinc++ -isystem "$headers" -Wall -Wextra -Werror -Iinclude
+compile=(clang++-22 -std=c++23 -nostdinc++ -isystem "$headers" -Wall -Wextra -Werror -Iinclude
   -DTFPP_SEPARATE_COMPILATION -fsyntax-only -x c++ -)
 "${compile[@]}" <<'END'
 #include <version>

@@ -7,7 +7,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
 output_with() {
-  g++ -std=c++20 -Iinclude "$@" tests/build/toolchains/flags.cpp -o "$work/program"
+  g++ -std=c++23 -Iinclude "$@" tests/build/toolchains/flags.cpp -o "$work/program"
   "$work/program"
 }
 
@@ -19,7 +19,7 @@ for flag in -ffast-math -D_GLIBCXX_DEBUG; do
 done
 
 # Qt and <windows.h> define these. `.ci/run slow portability` uses their real headers.
-g++ -std=c++20 -Iinclude -DTFPP_SEPARATE_COMPILATION -fsyntax-only -x c++ - <<'END'
+g++ -std=c++23 -Iinclude -DTFPP_SEPARATE_COMPILATION -fsyntax-only -x c++ - <<'END'
 #include <algorithm>
 #include <chrono>
 #include <functional>
@@ -35,5 +35,5 @@ END
 echo 'after the macros of Qt and Windows: passed'
 
 errors=$(! g++ -std=c++17 -Iinclude -fsyntax-only tests/build/toolchains/flags.cpp 2>&1)
-[[ $(grep -c 'error:' <<<"$errors") == 2 && $(grep -m 1 'error:' <<<"$errors") == *'compile with -std=c++20'* ]]
+[[ $(grep -c 'error:' <<<"$errors") == 2 && $(grep -m 1 'error:' <<<"$errors") == *'compile with -std=c++23'* ]]
 echo 'C++17 gets the remedy: passed'

@@ -19,7 +19,7 @@ for header in boost/version.hpp CLI/CLI.hpp; do
   found=$(g++ -M -x c++ - <<<"#include <$header>" | grep -o "[^ ]*/$header")
   ln -s "${found%/*}" "$work/include"
 done
-compile=("$zig" c++ -target aarch64-macos.13.3 -std=c++20 -O0 -g0 -fno-sanitize=undefined -Iinclude -isystem "$work/include")
+compile=("$zig" c++ -target aarch64-macos.13.3 -std=c++23 -O0 -g0 -fno-sanitize=undefined -Iinclude -isystem "$work/include")
 
 "${compile[@]}" examples/quickstart.cpp -o "$work/quickstart" 2>"$work/log" || { cat "$work/log" && exit 1; }
 [[ $(od -An -tx1 -N8 "$work/quickstart") == ' cf fa ed fe 0c 00 00 01' ]]

@@ -5,7 +5,7 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-flags=(-std=c++20 -Iinclude -Wall -Wextra -Wconversion -Werror -Wno-psabi)
+flags=(-std=c++23 -Iinclude -Wall -Wextra -Wconversion -Werror -Wno-psabi)
 
 # run_in FOLDER COMMAND...: afterwards the folder holds only what the command printed and wrote.
 run_in() { rm -rf "$1" && mkdir "$1" && (cd "$1" && "${@:2}" >stdout); }
@@ -27,8 +27,8 @@ read -ra qt < <(pkg-config --cflags Qt5Core | sed 's/-I/-isystem /g')
 echo 'after the headers of Qt: passed'
 
 for compiler in g++-11 clang++-14; do
-  ! $compiler -std=c++20 -Iinclude -fsyntax-only examples/loops.cpp 2>"$work/errors" || exit 1
-  grep -m 1 error: "$work/errors" | grep -q 'tfpp needs C++20'
+  ! $compiler -std=c++23 -Iinclude -fsyntax-only examples/loops.cpp 2>"$work/errors" || exit 1
+  grep -m 1 error: "$work/errors" | grep -q 'tfpp needs C++23'
   echo "$compiler is told that it is too old: passed"
 done
 

@@ -6,7 +6,7 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/shared"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-flags=(-std=c++20 -Wall -Wextra -Werror -I"$(realpath ../../../../include)" -DTFPP_CORE_ONLY)
+flags=(-std=c++23 -Wall -Wextra -Werror -I"$(realpath ../../../../include)" -DTFPP_CORE_ONLY)
 echo '#include <tfpp/src.hpp>' >"$work/src.cpp"
 separate=-DTFPP_SEPARATE_COMPILATION
 

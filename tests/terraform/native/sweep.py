@@ -218,7 +218,7 @@ class Sweep:
             f' catch (const tfpp::Error& error) {{ std::puts(error.what()); }}\n' for _, copy, _ in batch)
         write(folder / "main.cpp", "".join(f'#line 1 "{path}"\n{code}' for path, _, code in batch)
               + f"#include <tfpp/write_hcl.hpp>\nint main() {{\n{calls}}}\n")
-        result = run(self.options.compiler, "-std=c++20", "-Wall", "-Wextra", "-Wshadow", "-Werror",
+        result = run(self.options.compiler, "-std=c++23", "-Wall", "-Wextra", "-Wshadow", "-Werror",
                      "-Wno-deprecated-declarations", f"-I{ROOT}/include", f"-I{self.work}", "main.cpp", cwd=folder)
         if result.returncode != 0:
             return "batch does not compile", "\n".join(re.findall(r".*(?:error|\.tf\S*:\d+).*", result.stderr.decode()))[:4000]

@@ -12,7 +12,7 @@ cd "$work"
 "$tfpp" cpp "$root/tests/terraform/native/module" -o proxy.cpp
 shown=$(sed -n '/^```cpp$/,/^```$/{/^```/d; s/^/  /; p}' "$root/docs/converting.md")
 [[ -n $shown && $(<proxy.cpp) == *"$shown"* ]] || { echo 'docs/converting.md shows other code'; exit 1; }
-g++ -std=c++20 -Wall -Wextra -Werror -I"$root/include" proxy.cpp -o proxy
+g++ -std=c++23 -Wall -Wextra -Werror -I"$root/include" proxy.cpp -o proxy
 mkdir generated && (cd generated && ../proxy)
 "$tfpp" diff "$root/tests/terraform/native/module" generated
 

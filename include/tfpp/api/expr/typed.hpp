@@ -341,9 +341,6 @@ class Argument : public ValueView {
     detail::reject_braces<V>();
   }
   // NOLINTEND(google-explicit-constructor)
-  /// @cond
-  TFPP_TWINS(Argument, true)
-  /// @endcond
 };
 
 /// Refers to an input variable of type `T`.

@@ -7,7 +7,6 @@
 #include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
-#include <tfpp/impl/document/expr/designators.hpp>
 #include <tfpp/impl/document/expr/own_json.hpp>
 #include <tfpp/impl/document/expr/rejected_value.hpp>
 #include <tfpp/impl/language/grammar/listed_names.hpp>
@@ -195,8 +194,8 @@ class BasicView {
   // A single template handles all other types, because overload resolution dominates the compile
   // time of a call.
   template <class T>
-  requires detail::ReferredByView<T> && detail::ViewedByTemplate<T, BasicView, Expressions>
-  BasicView(const T& value TFPP_LIFETIMEBOUND) {
+  requires detail::ReferredByView<T> &&
+      (!std::derived_from<T, BasicView>)BasicView(const T& value TFPP_LIFETIMEBOUND) {
     if constexpr (detail::ConvertedByShape<T>) detail::own_json::reject_writer<T>();
     if constexpr (Expressions && std::derived_from<T, Expr>) {
       kind_ = Kind::expression;
@@ -255,12 +254,7 @@ class BasicView {
       detail::reject_value<T, Expressions>();
     }
   }
-  /// @cond
-  BasicView(const Expr& value) noexcept requires detail::HasPlainConstructor<Expressions>
-      : kind_(Kind::expression), expr_(&value) {}
   // NOLINTEND(google-explicit-constructor)
-  TFPP_TWINS(BasicView, detail::HasPlainConstructor<Expressions>)
-  /// @endcond
 
   /// Returns whether the source is an empty optional. An absent value is different from null.
   [[nodiscard]] bool is_absent() const noexcept { return kind_ == Kind::absent; }
@@ -497,17 +491,6 @@ using MemberView = BasicMember<true>;
 using LiteralMember = BasicMember<false>;
 
 namespace detail {
-/// What g++ 12 makes of `{.name = {{key, value}}}`: it drops the designator because the class has a
-/// list constructor, and passes the object to the other constructor.
-struct DesignatedObject {
-  struct Members {
-    Members(std::initializer_list<MemberView> members);
-  };
-  template <std::same_as<DesignatedObject*> Never>
-  DesignatedObject(std::initializer_list<Never> nothing);
-  DesignatedObject(Members members);  // NOLINT(google-explicit-constructor)
-};
-
 TFPP_NOINLINE inline void emit_view(ValueSink& sink, const ValueView& value) { value.send(sink); }
 TFPP_NOINLINE inline void emit_view(ValueSink& sink, const LiteralView& value) { value.send(sink); }
 }  // namespace detail

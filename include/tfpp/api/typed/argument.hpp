@@ -272,15 +272,6 @@ class Argument : public detail::PendingArgument {
   TFPP_NAMED_REMEDY(TFPP_NOT_IN_BRACES)
   Argument(...) TFPP_REFUSED_BY(PendingArgument(Name, {}), Failure());
   // NOLINTEND(google-explicit-constructor)
-  // Conversions skip an explicit constructor, so only a dropped designator tests this constraint.
-  template <class V = detail::NotAMember>
-  requires(detail::drops_designators() && !std::derived_from<V, PendingArgument> &&
-           (Flags & overloaded) == 0 && !(is_inner && detail::fits_type<V, T>()) &&
-           detail::StrayDesignators<Name, T,
-                                    !std::is_void_v<V>>::value) explicit Argument(const V& value);
-  // A JSON type may ask for a constructor from a string. With an exact match, g++ skips the above.
-  explicit Argument(std::string&& value) requires(detail::drops_designators(TFPP_NOT_IN_BRACES) &&
-                                                  (Flags & overloaded) == 0) = delete;
   /// @endcond
 
  private:

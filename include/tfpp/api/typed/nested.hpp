@@ -145,9 +145,6 @@ class TypedBody : public Untyped {
                Location where = Location::current()) & TFPP_LIFETIMEBOUND {
     return derived(Untyped::set(name, value, where));
   }
-  /// @cond
-  TFPP_REJECT_DESIGNATED_OBJECT(Name);
-  /// @endcond
   /// Sets arguments without checking them against the schema; see `FluentBody::set_arguments`.
   Derived& set_arguments(const ValueView& members,
                          Location where = Location::current()) & TFPP_LIFETIMEBOUND {

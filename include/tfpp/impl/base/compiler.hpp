@@ -4,11 +4,9 @@
 // Every builtin, attribute and extension of a compiler stands here, beside its form in standard
 // C++. Other compilers get that form, and TFPP_STANDARD_ONLY forces it.
 
-#if (__cplusplus < 202002L && (!defined(_MSVC_LANG) || _MSVC_LANG < 202002L)) ||          \
-    (defined(__clang__) && __clang_major__ < 15) ||                                       \
-    (defined(__clang__) && __clang_major__ == 15 && !defined(__apple_build_version__)) || \
-    (defined(__GNUC__) && !defined(__clang__) && __GNUC__ < 12)
-#error "tfpp needs C++20: compile with -std=c++20, and with g++ 12, clang 16 or newer"
+#if (__cplusplus <= 202002L && (!defined(_MSVC_LANG) || _MSVC_LANG <= 202002L)) || \
+    (defined(__GNUC__) && !defined(__clang__) && __GNUC__ < 16)
+#error "tfpp needs C++23: compile with -std=c++23, and with g++ 16, clang 22 or newer"
 // A missing file stops the compiler, which would otherwise print hundreds of errors.
 #include <tfpp cannot be compiled; see the error above>
 #endif
@@ -44,7 +42,7 @@
 #define TFPP_BEGIN_C_CALLS
 #define TFPP_END_C_CALLS
 #endif
-#if defined(__GNUC__) && __GNUC__ >= 13
+#if defined(__GNUC__) && !defined(__clang__)
 #define TFPP_IGNORE_DANGLING_REFERENCES TFPP_IGNORE_WARNING("-Wdangling-reference")
 #else
 #define TFPP_IGNORE_DANGLING_REFERENCES
@@ -59,8 +57,6 @@
 #define TFPP_USED [[gnu::used]]
 /// Lets a program link a definition twice.
 #define TFPP_WEAK [[gnu::weak]]
-/// Gives an inline function a symbol of its own, and no code.
-#define TFPP_TWIN_SYMBOL [[gnu::abi_tag("twin"), gnu::always_inline]]
 #define TFPP_INLINE_EVEN_UNOPTIMIZED [[gnu::always_inline]]
 /// These enclose the declaration of a function whose call is an error with this message. Inside
 /// one macro, the declaration would make g++ list all the headers that lead to that macro.
@@ -80,16 +76,12 @@
 /// Keeps the last store into a variable, which clang drops at the end of its life even if it is
 /// volatile.
 #define TFPP_KEEP_STORE(variable) __asm__ volatile("" : : "m"(variable))
-#define TFPP_UNREACHABLE() __builtin_unreachable()
-/// Unlike the standard function, this leaves no dead branch to compile without optimization.
-#define TFPP_IS_CONSTANT_EVALUATED() __builtin_is_constant_evaluated()
 #else
 #define TFPP_NOINLINE
 #define TFPP_COLD
 #define TFPP_FLATTEN
 #define TFPP_USED [[maybe_unused]]
 #define TFPP_WEAK
-#define TFPP_TWIN_SYMBOL
 #define TFPP_INLINE_EVEN_UNOPTIMIZED
 #define TFPP_UNAVAILABLE(message)
 #define TFPP_OR_DELETED = delete
@@ -107,8 +99,6 @@
 #define TFPP_HIDE_VALUE(variable) \
   (variable) = static_cast<const volatile decltype(variable)&>(variable)
 #define TFPP_KEEP_STORE(variable) static_cast<void>(0)
-#define TFPP_UNREACHABLE() static_cast<void>(0)
-#define TFPP_IS_CONSTANT_EVALUATED() std::is_constant_evaluated()
 #endif
 
 /// Marks a function of a hot path that the optimizer must inline. Without optimization, inlining
@@ -185,12 +175,6 @@
 #define TFPP_REEVALUATES_INITIALIZERS true
 #else
 #define TFPP_REEVALUATES_INITIALIZERS false
-#endif
-
-#if defined(TFPP_HAS_EXTENSIONS) && !defined(__clang__) && __GNUC__ < 14
-#define TFPP_DROPS_DESIGNATORS true
-#else
-#define TFPP_DROPS_DESIGNATORS false
 #endif
 
 /// Like `TFPP_USED`, but `--gc-sections` keeps the variable too. Old linkers make g++ warn of it.

@@ -3,7 +3,6 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/diagnostic.hpp>
-#include <tfpp/impl/base/stable_sort.hpp>
 #include <tfpp/impl/check/module/document_index.hpp>
 #include <tfpp/impl/check/module/report.hpp>
 #include <tfpp/impl/document/model/ignore_comments.hpp>
@@ -90,13 +89,13 @@ class CheckDiagnostics {
       if (!one.block || !is_silenced(one.block, problem.rule->id)) found.push_back(one);
     }
     const bool is_too_long = found.size() > most;
-    sort_stably(found.begin(), found.end(),
-                [](const Found& a, const Found& b) { return a.place() < b.place(); });
+    std::stable_sort(found.begin(), found.end(),
+                     [](const Found& a, const Found& b) { return a.place() < b.place(); });
     if (is_too_long) found.resize(most);
     mark_late(found);
     for (Found& one : found) one.diagnostic = report(*one.problem);
-    sort_stably(found.begin(), found.end(),
-                [](const Found& a, const Found& b) { return a.order() < b.order(); });
+    std::stable_sort(found.begin(), found.end(),
+                     [](const Found& a, const Found& b) { return a.order() < b.order(); });
     Diagnostics out;
     for (Found& one : found) out.add(std::move(one.diagnostic));
     if (is_too_long && out.notes().empty()) out.add(too_many_problems());

@@ -5,7 +5,7 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-compile=("${CXX:-g++}" -std=c++20 -DTFPP_SEPARATE_COMPILATION -I"$1/include")
+compile=("${CXX:-g++}" -std=c++23 -DTFPP_SEPARATE_COMPILATION -I"$1/include")
 echo '#include <tfpp/src.hpp>' >"$work/tfpp.cpp"
 "${compile[@]}" -c "$work/tfpp.cpp" -o "$work/all.o"
 "${compile[@]}" -c "$work/tfpp.cpp" -o "$work/library.o" -DTFPP_LIBRARY_ONLY

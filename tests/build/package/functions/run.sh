@@ -35,5 +35,5 @@ output=$(configure -DTFPP_re2_LIBRARY=OFF) && fail 'a missing library went unnot
 export PKG_CONFIG_PATH=$prefix/share/pkgconfig
 read -ra sources <<<"$(pkg-config --variable=sources tfpp-functions)"
 read -ra flags <<<"$(pkg-config --cflags --libs tfpp-functions)"
-g++ -std=c++20 main.cpp "${sources[@]}" "${flags[@]}" -o "$work/header_only"
+g++ -std=c++23 main.cpp "${sources[@]}" "${flags[@]}" -o "$work/header_only"
 [[ $("$work/header_only") == "$expected" ]] || fail 'a header-only program lacks the functions'

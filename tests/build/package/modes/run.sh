@@ -6,7 +6,7 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-compile=("${CXX:-g++}" -std=c++20 -Wall -Wextra -Werror -I"$1/include")
+compile=("${CXX:-g++}" -std=c++23 -Wall -Wextra -Werror -I"$1/include")
 
 for file in main other; do
   "${compile[@]}" -c "$file.cpp" -o "$work/$file-inline.o"

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: BSL-1.0
-cmake_minimum_required(VERSION 3.24)
+cmake_minimum_required(VERSION 4.4)
 project(consumer LANGUAGES CXX)
 add_compile_options(${EARLY_OPTIONS})
 find_package(tfpp REQUIRED COMPONENTS core)

@@ -21,7 +21,7 @@ from random_program import RandomProgram
 
 ROOT = Path(__file__).resolve().parents[4]
 OFFLINE = os.environ.get("TFPP_TERRAFORM_OFFLINE") or ROOT / "tests/terraform/replay/terraform-offline"
-FLAGS = ["-std=gnu++20", f"-I{ROOT}/include", "-I.", "-Wall", "-Wextra", "-Wpedantic",
+FLAGS = ["-std=gnu++23", f"-I{ROOT}/include", "-I.", "-Wall", "-Wextra", "-Wpedantic",
          "-Wconversion", "-Wshadow", "-Werror"]
 SECTIONS = {"": "resource_schemas", "data": "data_source_schemas",
             "ephemeral": "ephemeral_resource_schemas"}

@@ -116,7 +116,7 @@ def sweep(options, rng, count):
                                   env={**os.environ, "CHECKPOINT_DISABLE": "1", "TF_CLI_CONFIG_FILE": os.devnull}).stdout
 
         Path(folder, "main.cpp").write_text(source)
-        run(options.compiler, "-std=c++20", "-Wall", "-Wextra", "-Werror", "-DTFPP_SEPARATE_COMPILATION",
+        run(options.compiler, "-std=c++23", "-Wall", "-Wextra", "-Werror", "-DTFPP_SEPARATE_COMPILATION",
             f"-I{ROOT}/include", "main.cpp", options.archive.resolve(), "-lboost_json", "-o", "program")
         run("./program")
         run(TERRAFORM, "apply", "-auto-approve", "-no-color")

@@ -16,6 +16,7 @@
 #include <cstring>
 #include <new>
 #include <string_view>
+#include <utility>
 
 /// The tape layer: the storage for values, bodies and documents.
 ///
@@ -208,7 +209,7 @@ class Tape {
   /// Like `reserve`, but updates `characters` if it points into this tape and the tape moves.
   char* reserve_for(std::size_t bytes, std::string_view& characters) {
     // No object is this large. Without the hint, g++ warns about sizes that wrap in `has_room`.
-    if (characters.size() > std::size_t{PTRDIFF_MAX}) TFPP_UNREACHABLE();
+    if (characters.size() > std::size_t{PTRDIFF_MAX}) std::unreachable();
     if (!has_room(bytes)) [[unlikely]]
       characters = {grow_for(bytes, characters.data()), characters.size()};
     return data_ + size_;

@@ -3,7 +3,6 @@
 
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
-#include <tfpp/impl/base/stable_sort.hpp>
 #include <tfpp/impl/base/text/encoding.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/impl/document/view/value_path.hpp>
@@ -220,8 +219,8 @@ class DataText final : public DataFile {
 
   /// Returns a line for each different problem, in the order of the text.
   std::string problem_lines() {
-    sort_stably(problems_.begin(), problems_.end(),
-                [](const Problem& a, const Problem& b) { return a.offset < b.offset; });
+    std::stable_sort(problems_.begin(), problems_.end(),
+                     [](const Problem& a, const Problem& b) { return a.offset < b.offset; });
     std::map<ProblemCause, std::vector<const Problem*>> alike;
     for (const Problem& problem : problems_) alike[problem.cause()].push_back(&problem);
     std::string lines;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/base/stable_sort.hpp>
 #include <tfpp/impl/document/tape/cursor.hpp>
 #include <tfpp/impl/files/rewrite/block_spacing.hpp>
 #include <tfpp/impl/files/rewrite/hcl_editor.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <string>
 #include <string_view>
@@ -58,8 +58,8 @@ class HclInsertion {
 
   /// Inserts the items, and the blank lines around them.
   void finish() {
-    sort_stably(added_.begin(), added_.end(),
-                [](const NewItem& a, const NewItem& b) { return a.cursor.at < b.cursor.at; });
+    std::stable_sort(added_.begin(), added_.end(),
+                     [](const NewItem& a, const NewItem& b) { return a.cursor.at < b.cursor.at; });
     for (auto item = added_.begin(); item != added_.end();) {
       const std::string blank_line = editor_.styled("\n", {});
       const std::size_t at = item->cursor.at;

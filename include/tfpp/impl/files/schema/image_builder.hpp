@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/error.hpp>
-#include <tfpp/impl/base/stable_sort.hpp>
 #include <tfpp/impl/base/text/key_text.hpp>
 #include <tfpp/impl/files/schema/image.hpp>
 
@@ -44,7 +43,7 @@ class ImageBuilder {
   SchemaWord object(std::span<SchemaWord> items) {
     const auto is_before = [this](SchemaWord a, SchemaWord b) { return name_of(a) < name_of(b); };
     if (!std::is_sorted(items.begin(), items.end(), is_before))
-      sort_stably(items.begin(), items.end(), is_before);
+      std::stable_sort(items.begin(), items.end(), is_before);
     const auto end = std::unique(items.begin(), items.end(), [this](SchemaWord a, SchemaWord b) {
       return record(a).word(SchemaRecord::name) == record(b).word(SchemaRecord::name);
     });

@@ -6,7 +6,6 @@
 #include <tfpp/impl/base/lean_map.hpp>
 #include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/base/output.hpp>
-#include <tfpp/impl/base/stable_sort.hpp>
 #include <tfpp/impl/language/diagnostic/json_report.hpp>
 #include <tfpp/impl/language/diagnostic/printed_text.hpp>
 #include <tfpp/impl/language/diagnostic/shown_line.hpp>
@@ -70,8 +69,8 @@ TFPP_INLINE void Diagnostics::sort() {
     const int order = a.range.file.compare(b.range.file);
     return order != 0 ? order < 0 : a.range.start.offset < b.range.start.offset;
   };
-  detail::sort_stably(list_.begin(), list_.end(), precedes);
-  detail::sort_stably(notes_.begin(), notes_.end(), precedes);
+  std::stable_sort(list_.begin(), list_.end(), precedes);
+  std::stable_sort(notes_.begin(), notes_.end(), precedes);
 }
 
 namespace detail {

@@ -3,7 +3,6 @@
 
 #include <tfpp/api/evaluate/type.hpp>
 #include <tfpp/impl/base/inline.hpp>
-#include <tfpp/impl/base/stable_sort.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -47,7 +46,7 @@ TFPP_INLINE EvaluatedType EvaluatedType::tuple(std::vector<EvaluatedType> elemen
 TFPP_INLINE EvaluatedType EvaluatedType::object(std::vector<Attribute> attributes) {
   const auto is_before = [](const Attribute& a, const Attribute& b) { return a.name < b.name; };
   if (!std::is_sorted(attributes.begin(), attributes.end(), is_before))
-    detail::sort_stably(attributes.begin(), attributes.end(), is_before);
+    std::stable_sort(attributes.begin(), attributes.end(), is_before);
   const auto end =
       std::unique(attributes.begin(), attributes.end(),
                   [](const Attribute& a, const Attribute& b) { return a.name == b.name; });

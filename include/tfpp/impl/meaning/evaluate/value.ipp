@@ -4,7 +4,6 @@
 #include <tfpp/api/evaluate/value.hpp>
 #include <tfpp/impl/base/empty.hpp>
 #include <tfpp/impl/base/inline.hpp>
-#include <tfpp/impl/base/stable_sort.hpp>
 #include <tfpp/impl/base/text/normalization.hpp>
 #include <tfpp/impl/meaning/evaluate/number_operations.hpp>
 
@@ -157,8 +156,8 @@ inline void sort_members(std::vector<EvaluatedValue::Member>& members) {
   for (Member& member : members) {
     if (!text::is_surely_normal(member.name)) member.name = text::normalize(member.name);
   }
-  detail::sort_stably(members.begin(), members.end(),
-                      [](const Member& a, const Member& b) { return a.name < b.name; });
+  std::stable_sort(members.begin(), members.end(),
+                   [](const Member& a, const Member& b) { return a.name < b.name; });
   std::size_t size = 0;
   for (Member& member : members) {
     if (size != 0 && members[size - 1].name == member.name) --size;

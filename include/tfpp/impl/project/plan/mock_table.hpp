@@ -6,7 +6,6 @@
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/base/glob.hpp>
-#include <tfpp/impl/base/stable_sort.hpp>
 #include <tfpp/impl/check/instances/addresses.hpp>
 #include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
@@ -196,7 +195,7 @@ class MockTable {
                                        EvaluationBudget& budget) {
     std::vector<Entry*> found = declare_function(name);
     if (found.empty() || !budget.spend(by_word_["::"].size())) return std::nullopt;
-    sort_stably(found.begin(), found.end(), is_weaker);
+    std::stable_sort(found.begin(), found.end(), is_weaker);
     const EvaluatedValue given = EvaluatedValue::tuple(arguments());
     for (Entry* entry : found) entry->note_call(given);
     if (hiding_ == Hiding::computed && !given.is_wholly_known()) return std::nullopt;
@@ -558,7 +557,7 @@ class MockTable {
           found.push_back(entry);
       }
     }
-    sort_stably(found.begin(), found.end(), is_weaker);
+    std::stable_sort(found.begin(), found.end(), is_weaker);
     return found;
   }
 

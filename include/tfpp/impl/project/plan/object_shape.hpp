@@ -23,8 +23,9 @@ inline const PlannedAttribute* find_attribute(const std::vector<PlannedAttribute
 }
 
 inline void sort_attributes(std::vector<PlannedAttribute>& attributes) {
-  sort_stably(attributes.begin(), attributes.end(),
-              [](const PlannedAttribute& a, const PlannedAttribute& b) { return a.name < b.name; });
+  std::stable_sort(
+      attributes.begin(), attributes.end(),
+      [](const PlannedAttribute& a, const PlannedAttribute& b) { return a.name < b.name; });
 }
 
 /// Completes the attributes that an object has been given with what its schema says of the others.

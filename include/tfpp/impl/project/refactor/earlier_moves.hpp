@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/base/stable_sort.hpp>
 #include <tfpp/impl/project/refactor/move_finder.hpp>
 
 #include <algorithm>
@@ -50,8 +49,8 @@ class EarlierMoves {
     for (const std::vector<std::size_t>& layer : layers()) route(layer);
     // Within one origin, what was added later leads to what was added before.
     std::reverse(moves_.begin(), moves_.end());
-    sort_stably(moves_.begin(), moves_.end(),
-                [](const Move& a, const Move& b) { return a.origin < b.origin; });
+    std::stable_sort(moves_.begin(), moves_.end(),
+                     [](const Move& a, const Move& b) { return a.origin < b.origin; });
   }
 
   /// Returns the moves to write before the new ones, oldest first.

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/impl/base/function_ref.hpp>
-#include <tfpp/impl/base/stable_sort.hpp>
 #include <tfpp/impl/project/save/answers.hpp>
 
 #include <algorithm>
@@ -119,7 +118,7 @@ class AddressGroups {
     std::vector<Candidate> out;
     for (auto& [entry, one] : by_entry)
       if (one.group.members.size() > 1) out.push_back(std::move(one));
-    sort_stably(out.begin(), out.end(), [](const Candidate& a, const Candidate& b) {
+    std::stable_sort(out.begin(), out.end(), [](const Candidate& a, const Candidate& b) {
       if (a.group.members.size() != b.group.members.size())
         return a.group.members.size() > b.group.members.size();
       return a.width != b.width ? a.width < b.width : a.core.size() > b.core.size();

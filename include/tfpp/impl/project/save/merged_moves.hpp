@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/base/stable_sort.hpp>
 #include <tfpp/impl/project/save/address_fates.hpp>
 
 #include <algorithm>
@@ -42,7 +41,7 @@ inline void chain_rivals(const Inventory& after, std::vector<RecordedMove>& move
     for (const std::size_t i : chosen) later.insert(moves[i].key());
   }
   // Recorded moves are in the order in which they apply.
-  sort_stably(moves.begin(), moves.end(), [&](const RecordedMove& a, const RecordedMove& b) {
+  std::stable_sort(moves.begin(), moves.end(), [&](const RecordedMove& a, const RecordedMove& b) {
     return !later.contains(a.key()) && later.contains(b.key());
   });
 }

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: BSL-1.0
-cmake_minimum_required(VERSION 3.24)
+cmake_minimum_required(VERSION 4.4)
 project(parts LANGUAGES CXX)
 set(CMAKE_MAP_IMPORTED_CONFIG_DEBUG Release)
 add_subdirectory(earlier)

@@ -2,11 +2,11 @@
 #pragma once
 
 #include <tfpp/error.hpp>
-#include <tfpp/impl/base/stable_sort.hpp>
 #include <tfpp/impl/meaning/evaluate/convert.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/call.hpp>
 #include <tfpp/impl/meaning/evaluate/open_types.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <string>
 #include <utility>
@@ -200,10 +200,10 @@ inline CallResult transpose(const FunctionCall& call) {
       pairs.push_back({one.as_string(), name});
     }
   }
-  sort_stably(pairs.begin(), pairs.end(),
-              [](const EvaluatedValue::Member& a, const EvaluatedValue::Member& b) {
-                return a.name < b.name;
-              });
+  std::stable_sort(pairs.begin(), pairs.end(),
+                   [](const EvaluatedValue::Member& a, const EvaluatedValue::Member& b) {
+                     return a.name < b.name;
+                   });
   Members members;
   for (std::size_t i = 0; i < pairs.size();) {
     const std::string& name = pairs[i].name;
