@@ -49,7 +49,7 @@ class JsonWriter {
   }
 
   template <typename T>
-  requires std::integral<T> || std::floating_point<T>
+    requires std::integral<T> || std::floating_point<T>
   void number(T value) {
     next();
     out_.append_number(value);
@@ -68,8 +68,8 @@ class JsonWriter {
   }
 
   template <typename T>
-  requires(std::integral<T> && !std::same_as<T, bool>) || std::floating_point<T> void member(
-                                                              std::string_view name, T value) {
+    requires(std::integral<T> && !std::same_as<T, bool>) || std::floating_point<T>
+  void member(std::string_view name, T value) {
     key(name);
     number(value);
   }

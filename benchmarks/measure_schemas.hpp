@@ -109,8 +109,8 @@ inline void measure_schemas(const Settings& settings, const WorkloadRunner&, Rep
     const tfpp::Diagnostics found = tfpp::check(document, {.schemas = with});
     if (!found.empty()) throw std::runtime_error(found[0].text());
   };
-  const auto [with, without] = best_seconds(
-      settings.runs, [&] { check(&schemas); }, [&] { check(nullptr); });
+  const auto [with, without] =
+      best_seconds(settings.runs, [&] { check(&schemas); }, [&] { check(nullptr); });
   report.add(Row{"check with schemas / without", "x", Bar::at_most, 2, ratio(with, without)});
   report.add(Row{"  check with schemas", "ms", Bar::none, 0, ratio(with, 1e-3)});
 }

@@ -34,15 +34,12 @@ struct Blank {
 
 /// A class that `tfpp gen` derived from `Untyped` for one resource type or backend.
 template <class B, class Untyped>
-concept GeneratedFrom = std::derived_from<B, Untyped> && requires {
-  B::tfpp_type;
-};
+concept GeneratedFrom = std::derived_from<B, Untyped> && requires { B::tfpp_type; };
 
 /// A function that fills a body: `[](Body& body) { ... }`.
 template <class F>
-concept BodyFunction = !std::derived_from<F, BodyStore> && requires(F & fill, Body& body) {
-  fill(body);
-};
+concept BodyFunction =
+    !std::derived_from<F, BodyStore> && requires(F& fill, Body& body) { fill(body); };
 
 /// A non-copyable `B`, which binds to an `auto&` parameter but not to an `auto` parameter.
 template <class B>
@@ -229,8 +226,8 @@ class FluentBody : public detail::BodyStore {
   Derived& block_in_list(const Name& name, const F& fill) & TFPP_LIFETIMEBOUND;
   /// Appends an element for each of the `bodies`, which are given as for `block`.
   template <detail::BodySource X>
-  requires(!detail::BodyFunction<X>) Derived& block_in_list(const Name& name,
-                                                            const X& bodies) & TFPP_LIFETIMEBOUND;
+    requires(!detail::BodyFunction<X>)
+  Derived& block_in_list(const Name& name, const X& bodies) & TFPP_LIFETIMEBOUND;
 
   /// Adds a nested block with `labels`. The body can take any of the forms above.
   ///
@@ -255,7 +252,8 @@ class FluentBody : public detail::BodyStore {
 
   /// Like the overloads above, but takes the `labels` from a range of strings.
   template <detail::LabelRange R, class X = std::initializer_list<MemberView>>
-  requires(!std::same_as<X, std::source_location>) Derived& block(
+    requires(!std::same_as<X, std::source_location>)
+  Derived& block(
       const Name& type, const R& labels, const X& bodies,
       const std::source_location& where = std::source_location::current()) & TFPP_LIFETIMEBOUND;
 
@@ -265,8 +263,8 @@ class FluentBody : public detail::BodyStore {
   ///
   /// @throws Error if the block is not allowed here.
   template <class B>
-  requires(std::derived_from<B, BodyStore> &&
-           !std::same_as<B, Body>) Derived& block(const B& block) & TFPP_LIFETIMEBOUND {
+    requires(std::derived_from<B, BodyStore> && !std::same_as<B, Body>)
+  Derived& block(const B& block) & TFPP_LIFETIMEBOUND {
     add_block(block);
     return self();
   }
@@ -722,8 +720,9 @@ Derived& FluentBody<Derived>::block(const Name& type,
 
 template <class Derived>
 template <detail::LabelRange R, class X>
-requires(!std::same_as<X, std::source_location>) Derived& FluentBody<Derived>::block(
-    const Name& type, const R& labels, const X& bodies, const std::source_location& where) & {
+  requires(!std::same_as<X, std::source_location>)
+Derived& FluentBody<Derived>::block(const Name& type, const R& labels, const X& bodies,
+                                    const std::source_location& where) & {
   add_blocks(type, detail::OwnedLabels(labels).view(), where,
              [&](detail::BodySink add) { detail::for_each_body(bodies, add); });
   return self();
@@ -757,8 +756,8 @@ Derived& FluentBody<Derived>::block_in_list(const Name& name, const F& fill) & {
 
 template <class Derived>
 template <detail::BodySource X>
-requires(!detail::BodyFunction<X>) Derived& FluentBody<Derived>::block_in_list(const Name& name,
-                                                                               const X& bodies) & {
+  requires(!detail::BodyFunction<X>)
+Derived& FluentBody<Derived>::block_in_list(const Name& name, const X& bodies) & {
   change_or_restore([&] {
     detail::for_each_body(bodies, [&](const BodyStore& body) { add_block_to_list(name, body); });
     if (!find_value(name)) note_emptied(name.view());
@@ -857,9 +856,9 @@ class Dynamic : public FluentBody<Dynamic> {
     return block("content", body, where);
   }
   template <detail::BodySource X>
-  requires(!detail::BodyFunction<X>) Dynamic& content(
-      const X& body,
-      const std::source_location& where = std::source_location::current()) & TFPP_LIFETIMEBOUND {
+    requires(!detail::BodyFunction<X>)
+  Dynamic& content(const X& body, const std::source_location& where =
+                                      std::source_location::current()) & TFPP_LIFETIMEBOUND {
     return block("content", body, where);
   }
   /// Builds the body of each generated block by calling `fill(Body&, const Iterator&)` or
@@ -873,10 +872,10 @@ class Dynamic : public FluentBody<Dynamic> {
   /// @throws Error if a name set with `iterator` would shadow an enclosing iterator, or if `fill`
   ///   adds a `dynamic` block from another shared library that shadows this one's.
   template <class F>
-  requires(std::invocable<F, Body&, const Iterator&> || detail::BodyFunction<F> ||
-           detail::Function<F>)
-      Dynamic& content(const F& fill, const std::source_location& where =
-                                          std::source_location::current()) & TFPP_LIFETIMEBOUND {
+    requires(std::invocable<F, Body&, const Iterator&> || detail::BodyFunction<F> ||
+             detail::Function<F>)
+  Dynamic& content(const F& fill, const std::source_location& where =
+                                      std::source_location::current()) & TFPP_LIFETIMEBOUND {
     constexpr bool takes_iterator = std::invocable<F, Body&, const Iterator&>;
     static_assert(takes_iterator ? !detail::takes_copy<F, Body, const Iterator&>()
                                  : detail::BodyFunction<F> && !detail::takes_copy<F, Body>(),

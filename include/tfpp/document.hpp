@@ -113,7 +113,8 @@ class Document : public detail::Printable, private detail::Watched {
   ///   block. For a conflict, the message names the C++ lines or files of both. Earlier arguments
   ///   of the call remain added.
   template <detail::GivenBlock... Blocks>
-  requires(sizeof...(Blocks) > 0) Document& add(Blocks&&... blocks) & TFPP_LIFETIMEBOUND {
+    requires(sizeof...(Blocks) > 0)
+  Document& add(Blocks&&... blocks) & TFPP_LIFETIMEBOUND {
     ((add_block(blocks), detail::mark_added(blocks, {})), ...);
     return *this;
   }
@@ -129,8 +130,8 @@ class Document : public detail::Printable, private detail::Watched {
   /// @throws Error like the overload above, or if a document is another kind of file. A document is
   ///   added completely or not at all.
   template <class... Parts>
-  requires(!(detail::GivenBlock<Parts> &&
-             ...)) Document& add(Parts&&... parts) & TFPP_LIFETIMEBOUND {
+    requires(!(detail::GivenBlock<Parts> && ...))
+  Document& add(Parts&&... parts) & TFPP_LIFETIMEBOUND {
     const auto add_one = [this](const auto& part) { this->add_part(part); };
     ((detail::for_each_part(parts, add_one), detail::mark_added(parts, {this})), ...);
     return *this;

@@ -39,7 +39,7 @@ namespace detail {
 /// Requires the exact types, because almost anything converts to `boost::json::value`.
 template <class T>
 concept BoostJson = std::same_as<T, boost::json::value> || std::same_as<T, boost::json::object> ||
-    std::same_as<T, boost::json::array> || std::same_as<T, boost::json::string>;
+                    std::same_as<T, boost::json::array> || std::same_as<T, boost::json::string>;
 
 }  // namespace detail
 

@@ -82,9 +82,7 @@ void accept_standard_stream(std::basic_ostream<Char, Traits>& stream);
 
 /// Matches `std::ostream` and the classes that derive from it.
 template <class Stream>
-concept StandardStream = requires(Stream& stream) {
-  detail::accept_standard_stream(stream);
-};
+concept StandardStream = requires(Stream& stream) { detail::accept_standard_stream(stream); };
 
 template <std::same_as<BlockView> T>
 std::string view_text(const T& view) {
@@ -111,13 +109,15 @@ Stream& operator<<(Stream& stream, const Address& address) {
 /// Prints a `BlockView` as JSON, or `no block` if the view is absent. If your program has its own
 /// `<<` for `BlockView`, the compiler chooses yours.
 template <class Char, class Traits, std::same_as<BlockView> T = BlockView>
-requires detail::TextStream<std::basic_ostream<Char, Traits>> std::basic_ostream<Char, Traits>
-&operator<<(std::basic_ostream<Char, Traits>& stream, const detail::bases::BlockViewBase& view) {
+  requires detail::TextStream<std::basic_ostream<Char, Traits>>
+std::basic_ostream<Char, Traits>& operator<<(std::basic_ostream<Char, Traits>& stream,
+                                             const detail::bases::BlockViewBase& view) {
   return detail::write_text(stream, detail::view_text(static_cast<const T&>(view)));
 }
 /// Prints a `BlockView` in the same way to a stream that does not derive from `std::ostream`.
 template <detail::TextStream Stream, std::same_as<BlockView> T>
-requires(!detail::StandardStream<Stream>) Stream& operator<<(Stream& stream, const T& view) {
+  requires(!detail::StandardStream<Stream>)
+Stream& operator<<(Stream& stream, const T& view) {
   return detail::write_text(stream, detail::view_text(view));
 }
 /// Prints the source and target of a reference, such as `aws_instance.web, tags.Name: var.env`.

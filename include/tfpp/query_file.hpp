@@ -16,7 +16,8 @@ namespace tfpp {
 
 /// A block class that is allowed in query files.
 template <class B>
-concept QueryFileBlock = std::derived_from<B, ListResource> || std::derived_from<B, Provider> ||
+concept QueryFileBlock =
+    std::derived_from<B, ListResource> || std::derived_from<B, Provider> ||
     std::derived_from<B, Variable> || std::derived_from<B, Locals> || std::derived_from<B, Block>;
 
 /// A query file for `terraform query` (Terraform 1.14). Not included by <tfpp/tfpp.hpp>.
@@ -32,8 +33,8 @@ class QueryFile : public Document {
 
   /// Like `Document::add`, but does not compile for blocks that are not allowed in query files.
   template <class... Blocks>
-  requires(sizeof...(Blocks) > 0 && (QueryFileBlock<std::remove_cvref_t<Blocks>> &&
-                                     ...)) QueryFile& add(Blocks&&... blocks) & TFPP_LIFETIMEBOUND {
+    requires(sizeof...(Blocks) > 0 && (QueryFileBlock<std::remove_cvref_t<Blocks>> && ...))
+  QueryFile& add(Blocks&&... blocks) & TFPP_LIFETIMEBOUND {
     Document::add(blocks...);
     return *this;
   }

@@ -43,9 +43,9 @@ class Scope {  // Write ::Scope for a type of your own.
   /// Creates a scope that adds blocks to `main.tf.json` of `folder`, a `Root` or a `LocalModule`.
   /// @throws Error if `name` is not an identifier.
   template <class Folder>
-  requires requires(Folder& folder) {
-    { folder.document() } -> std::same_as<Document&>;
-  }
+    requires requires(Folder& folder) {
+      { folder.document() } -> std::same_as<Document&>;
+    }
   Scope(Folder& folder, std::string_view name) : Scope(folder.document(), nullptr, name) {}
   /// Creates a scope inside `parent`: `Scope(blue, "db")` turns `main` into `blue_db_main`.
   /// @throws Error if `name` is not an identifier.
@@ -71,7 +71,8 @@ class Scope {  // Write ::Scope for a type of your own.
   }
   /// Adds several blocks, and fails like the overload above.
   template <detail::GivenBlock... Blocks>
-  requires(sizeof...(Blocks) > 1) void add(Blocks&&... blocks) {
+    requires(sizeof...(Blocks) > 1)
+  void add(Blocks&&... blocks) {
     add_part(detail::DocumentAccess::make(document_.kind()).add(std::as_const(blocks)...));
     (detail::mark_added(blocks, {&document_}), ...);
   }
@@ -79,7 +80,8 @@ class Scope {  // Write ::Scope for a type of your own.
   ///
   ///     blue.add(server());  // server() returns a Document
   template <class... Parts>
-  requires(!(detail::GivenBlock<Parts> && ...)) void add(Parts&&... parts) {
+    requires(!(detail::GivenBlock<Parts> && ...))
+  void add(Parts&&... parts) {
     add_part(detail::DocumentAccess::make(document_.kind()).add(std::as_const(parts)...));
     (detail::mark_added(parts, {&document_}), ...);
   }
@@ -109,7 +111,7 @@ class Scope {  // Write ::Scope for a type of your own.
   ///
   ///     db.add(db.inner(service(db.outer(lb.attr("id")))));
   template <class D>
-  requires std::derived_from<std::remove_cvref_t<D>, Document>
+    requires std::derived_from<std::remove_cvref_t<D>, Document>
   [[nodiscard]] Document inner(D&& component) const {
     Document result = marked(component);
     detail::mark_added(component, {&document_});

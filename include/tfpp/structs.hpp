@@ -55,7 +55,7 @@ void emit_value(ValueSink& sink, const T& object) {
 /// @throws Error if the value has no name. Without `BOOST_DESCRIBE_ENUM`, only the values from -128
 ///   to 127 have one, or from 0 to 255 if the underlying type is unsigned.
 template <class E>
-requires std::is_enum_v<E>
+  requires std::is_enum_v<E>
 [[nodiscard]] std::string enum_name(E value) {
   return std::string(detail::enumerators<E>().name_of(detail::number_of(value)));
 }
@@ -63,7 +63,7 @@ requires std::is_enum_v<E>
 /// Writes the enumerator `value` to `sink` as its name: `Value(Tier::web)` is `"web"`.
 /// @throws Error if the value has no name, as `enum_name` does.
 template <class E>
-requires std::is_enum_v<E>
+  requires std::is_enum_v<E>
 void emit_value(ValueSink& sink, const E& value) {
   detail::own_json::reject_writer<E>();
   sink.text(detail::enumerators<E>().name_of(detail::number_of(value)), false);
@@ -79,8 +79,8 @@ void emit_value(ValueSink& sink, const E& value) {
 /// @throws Error with the path of the member, such as `services[1].port`, if a value is missing or
 ///   has the wrong type.
 template <std::same_as<ValueReader> Reader, class T>
-requires(detail::needs_struct_reader<T>()) T
-    read_value(const Reader& value, std::type_identity<T> /*type*/) {
+  requires(detail::needs_struct_reader<T>())
+T read_value(const Reader& value, std::type_identity<T> /*type*/) {
   detail::StructReader reader(value);
   return detail::read_as<T>(reader, value);
 }

@@ -44,8 +44,8 @@ class TestFile : public Document {
 
   /// Like `Document::add`, but does not compile for blocks that are not allowed in test files.
   template <class... Blocks>
-  requires(sizeof...(Blocks) > 0 && (TestFileBlock<std::remove_cvref_t<Blocks>> &&
-                                     ...)) TestFile& add(Blocks&&... blocks) & TFPP_LIFETIMEBOUND {
+    requires(sizeof...(Blocks) > 0 && (TestFileBlock<std::remove_cvref_t<Blocks>> && ...))
+  TestFile& add(Blocks&&... blocks) & TFPP_LIFETIMEBOUND {
     Document::add(blocks...);
     return *this;
   }
@@ -82,8 +82,8 @@ class MockFile : public Document {
 
   /// Like `Document::add`, but does not compile for blocks that are not allowed in mock data files.
   template <class... Blocks>
-  requires(sizeof...(Blocks) > 0 && (MockFileBlock<std::remove_cvref_t<Blocks>> &&
-                                     ...)) MockFile& add(Blocks&&... blocks) & TFPP_LIFETIMEBOUND {
+    requires(sizeof...(Blocks) > 0 && (MockFileBlock<std::remove_cvref_t<Blocks>> && ...))
+  MockFile& add(Blocks&&... blocks) & TFPP_LIFETIMEBOUND {
     Document::add(blocks...);
     return *this;
   }

@@ -138,8 +138,8 @@ inline ValueRef node_of(const StoredValue& value) { return Access::node(value); 
 class Value : public detail::StoredValue {
  public:
   template <class T>
-  requires(!std::derived_from<T, Value>)
-      Value(const T& value) {  // NOLINT(google-explicit-constructor)
+    requires(!std::derived_from<T, Value>)
+  Value(const T& value) {  // NOLINT(google-explicit-constructor)
     encode(value);
   }
   Value(std::initializer_list<MemberView> members) { encode(members); }
@@ -190,7 +190,8 @@ class Value : public detail::StoredValue {
 [[nodiscard]] Value as_is(const ValueView& value);
 /// An empty optional stays empty, so `set` still omits the argument.
 template <detail::OptionalLike O>
-requires(!detail::EmitsValue<O>) [[nodiscard]] std::optional<Value> as_is(const O& value) {
+  requires(!detail::EmitsValue<O>)
+[[nodiscard]] std::optional<Value> as_is(const O& value) {
   if (!value.has_value()) return std::nullopt;
   return std::optional<Value>(std::in_place, as_is(ValueView(*value)));
 }
@@ -210,8 +211,8 @@ template <std::derived_from<Expr> E>
 class Literal : public detail::StoredValue {
  public:
   template <class T>
-  requires(!std::derived_from<T, Literal>)
-      Literal(const T& value) {  // NOLINT(google-explicit-constructor)
+    requires(!std::derived_from<T, Literal>)
+  Literal(const T& value) {  // NOLINT(google-explicit-constructor)
     encode(value);
   }
   Literal(std::initializer_list<LiteralMember> members) { encode(members); }
@@ -268,7 +269,8 @@ class Object : public detail::StoredValue {
   ///
   /// @throws Error if `members` is not an object.
   template <class T>
-  requires(detail::has_members_of_object<T>()) explicit Object(const T& members) {
+    requires(detail::has_members_of_object<T>())
+  explicit Object(const T& members) {
     store(ValueView(members), ValueKind::object);
   }
 
@@ -418,18 +420,19 @@ class List : public detail::StoredList {
   ///
   /// @throws Error if `range` is a value that is not a list.
   template <class R>
-  requires(detail::has_elements_of_list<R>()) explicit List(const R& range)
-      : StoredList(ElementsOf<R>{range}) {}
+    requires(detail::has_elements_of_list<R>())
+  explicit List(const R& range) : StoredList(ElementsOf<R>{range}) {}
 };
 
 /// @cond
 // A braced list of values deduces the plain list.
-List(std::initializer_list<ValueView>)->List<0>;
+List(std::initializer_list<ValueView>) -> List<0>;
 // A list in braces becomes an element instead of being copied.
 template <int Nesting>
 explicit List(List<Nesting>) -> List<Nesting + 1>;
 template <std::derived_from<List<0>> Derived>
-requires(!std::same_as<Derived, List<0>>) explicit List(Derived)->List<1>;
+  requires(!std::same_as<Derived, List<0>>)
+explicit List(Derived) -> List<1>;
 /// @endcond
 
 }  // namespace tfpp

@@ -31,7 +31,7 @@ class StatusKeeper {
   StatusKeeper() : StatusKeeper(Pipe()) {}
 
   [[nodiscard]] static bool is_needed() noexcept {
-    struct sigaction action {};
+    struct sigaction action{};
     ::sigaction(SIGCHLD, nullptr, &action);
     return action.sa_handler != SIG_DFL || (action.sa_flags & SA_NOCLDWAIT) != 0;
   }
@@ -42,7 +42,7 @@ class StatusKeeper {
     sigset_t all;
     sigfillset(&all);
     ::sigprocmask(SIG_SETMASK, &all, nullptr);
-    struct sigaction action {};
+    struct sigaction action{};
     action.sa_handler = SIG_DFL;
     ::sigaction(SIGCHLD, &action, nullptr);
     const ::pid_t program = ::fork();

@@ -49,9 +49,7 @@ std::vector<Operation> operations() {
       [](X x) { return Template().interpolate(x).interpolate(x).literal("\n").expr(); },
       [](X x) { return template_if(x, "yes", "no"); },
       [](X x) { return template_if(local("no"), "", x); },
-      [](X x) {
-        return template_for(List{1, 2}, [&](const Expr&) { return x; });
-      },
+      [](X x) { return template_for(List{1, 2}, [&](const Expr&) { return x; }); },
       [](X x) { return template_for(x, [](const Expr& v) { return fn::jsonencode(v); }); },
       attribute,
       [](X x) { return to_expr(x)[0]; },
@@ -61,19 +59,10 @@ std::vector<Operation> operations() {
       [](X x) { return to_expr(List{to_expr(x).splat()[0]}); },
       [](X x) { return call("tostring", x); },
       [](X x) { return call("concat", expand(x)); },
-      [](X x) { return for_list(x, [](const Expr& k, const Expr& v) {
-                  return List{k, v};
-                }); },
-      [](X x) {
-        return for_map(
-            List{1}, [&](const Expr&) { return entry(x, x); }, grouped);
-      },
-      [](X x) {
-        return to_expr({{to_expr(x), x}});
-      },
-      [](X x) {
-        return to_expr(Object{{tmpl("k{}", x), 1}});
-      },
+      [](X x) { return for_list(x, [](const Expr& k, const Expr& v) { return List{k, v}; }); },
+      [](X x) { return for_map(List{1}, [&](const Expr&) { return entry(x, x); }, grouped); },
+      [](X x) { return to_expr({{to_expr(x), x}}); },
+      [](X x) { return to_expr(Object{{tmpl("k{}", x), 1}}); },
       [](X x) { return in_place_of_x("var.x[1]", x); },
       [](X x) { return in_place_of_x("2 * var.x", x); },
   };

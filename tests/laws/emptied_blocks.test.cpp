@@ -195,9 +195,8 @@ BOOST_AUTO_TEST_CASE(set_arguments_replaces_all_rules) {
   const Resource before = group().block("ingress", {{"from_port", 22}}).dynamic(ports());
   for (const Value& rules : {Value(List{{{"from_port", 80}}}), Value(List{}), Value(local("r"))}) {
     const Document expected = Document().add(group().set_arguments(Object{{"ingress", rules}}));
-    for (const Document& form : edited(before, [&](Resource& r) {
-           r.set_arguments(Object{{"ingress", rules}});
-         })) {
+    for (const Document& form :
+         edited(before, [&](Resource& r) { r.set_arguments(Object{{"ingress", rules}}); })) {
       const Difference difference = diff(expected, form, {.schemas = &schemas()});
       BOOST_TEST(difference.empty(), difference);
     }

@@ -234,11 +234,8 @@ BOOST_AUTO_TEST_CASE(removing_a_list_of_rules_does_not_delete_the_deployed_rules
 
 BOOST_AUTO_TEST_CASE(replacing_a_block_needs_its_label) {
   Terraform settings = Terraform().backend("s3", {{"key", "a"}});
-  BOOST_TEST(rejects(
-      [&] {
-        return settings.set_in("backend", {{"local", {{"path", "x"}}}});
-      },
-      {"backend.s3"}));
+  BOOST_TEST(rejects([&] { return settings.set_in("backend", {{"local", {{"path", "x"}}}}); },
+                     {"backend.s3"}));
   BOOST_TEST(settings.set_in("backend", std::nullopt).blocks().empty());
 }
 

@@ -207,9 +207,7 @@ class RandomCalls {
   void try_late_change(B& added) {
     const std::function<void()> calls[] = {[&] { added.set("a0", "late"); },
                                            [&] { added.set_in("a2.key", "late"); },
-                                           [&] {
-                                             added.merge("a2", {{"key", "late"}});
-                                           },
+                                           [&] { added.merge("a2", {{"key", "late"}}); },
                                            [&] { added.erase("a0"); },
                                            [&] { added.erase_blocks("b0"); },
                                            [&] { added.block("b0", [](tfpp::Body&) {}); },

@@ -15,7 +15,7 @@ namespace tfpp_test {
 
 template <class T>
 concept StringClass = std::same_as<std::remove_cvref_t<T>, std::string> ||
-    std::same_as<std::remove_cvref_t<T>, std::string_view>;
+                      std::same_as<std::remove_cvref_t<T>, std::string_view>;
 
 /// Notes the line that Boost.Test names if the test throws or crashes.
 inline void pass_line(const char* file, std::size_t line) {

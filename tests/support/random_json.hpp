@@ -101,7 +101,7 @@ class RandomJson {
   std::string string() {
     constexpr std::string_view pieces[] = {
         "a",      "name",           " ",       "é",   "漢", "😀", "\\n", "\\\"", "\\/",
-        "\\\\",   "\\u00e9",        "\\u06dd", "{",   "}",  "[", ":",   ",",    "//",
+        "\\\\",   "\\u00e9",        "\\u06dd", "{",   "}",  "[",  ":",   ",",    "//",
         "\u0301", "\\ud83d\\ude00", "'",       "\x7f"};
     std::string out = "\"";
     for (int count = random_.between(0, 4); count > 0; --count)

@@ -118,7 +118,7 @@ void append_detached(tfpp::detail::Tape& out, tfpp::detail::ItemRef item) {
 
 /// Removes the pairs of places from `a` and `b` that agree in `field`.
 void remove_pairs(std::vector<LinePlace>& a, std::vector<LinePlace>& b,
-                  std::string LinePlace::*field) {
+                  std::string LinePlace::* field) {
   std::map<std::string, int> in_b;
   std::map<std::string, int> paired;
   for (const LinePlace& place : b) ++in_b[place.*field];

@@ -23,9 +23,7 @@ namespace detail {
 
 /// A program's class that has its own way to become a `Block`.
 template <class B>
-concept ConvertsToBlock = requires(B block) {
-  block.operator Block();
-};
+concept ConvertsToBlock = requires(B block) { block.operator Block(); };
 
 }  // namespace detail
 
@@ -58,8 +56,8 @@ class Block : public FluentBody<Block> {
   ///
   ///     std::vector<Block> blocks{web, Module("vpc").source("./vpc")};
   template <detail::AnyBlock B>
-  requires(!std::derived_from<B, Block> && !detail::ConvertsToBlock<B>)
-      Block(const B& block) {  // NOLINT(google-explicit-constructor)
+    requires(!std::derived_from<B, Block> && !detail::ConvertsToBlock<B>)
+  Block(const B& block) {  // NOLINT(google-explicit-constructor)
     detail::store_of(*this) = detail::store_of(block);
   }
 

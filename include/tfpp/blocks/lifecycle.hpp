@@ -74,7 +74,8 @@ class ActionTrigger : public FluentBody<ActionTrigger> {
   ///
   ///     .events(ActionEvent::before_update)  // "events": ["before_update"]
   template <std::same_as<ActionEvent>... Events>
-  requires(sizeof...(Events) > 0) ActionTrigger& events(Events... events) & TFPP_LIFETIMEBOUND {
+    requires(sizeof...(Events) > 0)
+  ActionTrigger& events(Events... events) & TFPP_LIFETIMEBOUND {
     constexpr std::string_view names[] = {"before_create", "after_create",   "before_update",
                                           "after_update",  "before_destroy", "after_destroy"};
     add_to_list("events", {ValueView(names[static_cast<std::size_t>(events)])...});
@@ -85,8 +86,8 @@ class ActionTrigger : public FluentBody<ActionTrigger> {
   ///
   ///     .actions(notify)  // "actions": ["action.aws_lambda_invoke.notify"]
   template <class... Actions>
-  requires(sizeof...(Actions) >
-           0) ActionTrigger& actions(const Actions&... actions) & TFPP_LIFETIMEBOUND {
+    requires(sizeof...(Actions) > 0)
+  ActionTrigger& actions(const Actions&... actions) & TFPP_LIFETIMEBOUND {
     add_to_list("actions", {ValueView(actions)...});
     return *this;
   }

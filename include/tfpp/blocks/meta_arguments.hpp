@@ -120,8 +120,8 @@ class WithDependsOn {
   ///
   /// @throws Error if an argument does not refer to a whole object, as in `web.attr("id")`.
   template <class... Objects>
-  requires(sizeof...(Objects) >
-           0) Derived& depends_on(const Objects&... objects) & TFPP_LIFETIMEBOUND {
+    requires(sizeof...(Objects) > 0)
+  Derived& depends_on(const Objects&... objects) & TFPP_LIFETIMEBOUND {
     auto& block = static_cast<Derived&>(*this);
     detail::store_of(block).add_to_list("depends_on", {ValueView(objects)...}, &check);
     return block;

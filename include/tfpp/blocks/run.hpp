@@ -100,8 +100,8 @@ class RunPlanOptions : public FluentBody<RunPlanOptions> {
   ///
   /// @throws Error if an argument is not an address.
   template <class... Objects>
-  requires(sizeof...(Objects) >
-           0) RunPlanOptions& replace(const Objects&... objects) & TFPP_LIFETIMEBOUND {
+    requires(sizeof...(Objects) > 0)
+  RunPlanOptions& replace(const Objects&... objects) & TFPP_LIFETIMEBOUND {
     add_to_list("replace", {ValueView(objects)...});
     return *this;
   }
@@ -113,8 +113,8 @@ class RunPlanOptions : public FluentBody<RunPlanOptions> {
   ///
   /// @throws Error if an argument is not an address.
   template <class... Objects>
-  requires(sizeof...(Objects) >
-           0) RunPlanOptions& target(const Objects&... objects) & TFPP_LIFETIMEBOUND {
+    requires(sizeof...(Objects) > 0)
+  RunPlanOptions& target(const Objects&... objects) & TFPP_LIFETIMEBOUND {
     add_to_list("target", {ValueView(objects)...});
     return *this;
   }
@@ -199,8 +199,8 @@ class Run : public FluentBody<Run>, public WithOverrides<Run> {
   ///
   /// @throws Error if an argument is not a reference.
   template <class... Objects>
-  requires(sizeof...(Objects) >
-           0) Run& expect_failures(const Objects&... objects) & TFPP_LIFETIMEBOUND {
+    requires(sizeof...(Objects) > 0)
+  Run& expect_failures(const Objects&... objects) & TFPP_LIFETIMEBOUND {
     add_to_list("expect_failures", {ValueView(detail::checked_object(objects))...});
     return *this;
   }

@@ -231,7 +231,8 @@ class Terraform : public FluentBody<Terraform> {
   ///
   /// @throws Error if there is already an `encryption` block.
   template <std::derived_from<detail::BodyStore> B>
-  requires(!std::same_as<B, Body>) Terraform& encryption(const B& encryption) & TFPP_LIFETIMEBOUND {
+    requires(!std::same_as<B, Body>)
+  Terraform& encryption(const B& encryption) & TFPP_LIFETIMEBOUND {
     return block(encryption);
   }
   /// Like the overload above, but takes the contents of the block as a `Body`.

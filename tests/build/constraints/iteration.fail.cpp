@@ -27,12 +27,10 @@ Expr e = for_list(xs, [](Expr) { return NoValue(); });
 Expr e = for_list(xs, [](Expr v) { return entry(v, v); });
 #elif defined(CASE_list_grouped)
 // expect-error: the only option of for_list is where
-Expr e = for_list(
-    xs, [](Expr v) { return v; }, grouped);
+Expr e = for_list(xs, [](Expr v) { return v; }, grouped);
 #elif defined(CASE_list_with_a_lambda_as_option)
 // expect-error: the only option of for_list is where
-Expr e = for_list(
-    xs, [](Expr v) { return v; }, [](Expr v) { return v != nullptr; });
+Expr e = for_list(xs, [](Expr v) { return v; }, [](Expr v) { return v != nullptr; });
 #elif defined(CASE_list_with_two_filters)
 // expect-error: where\(...\) can be given only once
 Expr e = for_list(
@@ -46,8 +44,7 @@ Expr e = for_map(xs, [](Expr v) { return v; });
 Expr e = for_map(xs, [](Expr v, Expr, Expr) { return entry(v, v); });
 #elif defined(CASE_map_grouped_twice)
 // expect-error: grouped can be given only once
-Expr e = for_map(
-    xs, [](Expr v) { return entry(v, v); }, grouped, grouped);
+Expr e = for_map(xs, [](Expr v) { return entry(v, v); }, grouped, grouped);
 #elif defined(CASE_map_with_two_filters)
 // expect-error: where\(...\) can be given only once
 Expr e = for_map(
@@ -55,16 +52,13 @@ Expr e = for_map(
     where([](Expr v) { return v < 9; }));
 #elif defined(CASE_map_with_another_option)
 // expect-error: the options of for_map are where\(...\) and grouped
-Expr e = for_map(
-    xs, [](Expr v) { return entry(v, v); }, true);
+Expr e = for_map(xs, [](Expr v) { return entry(v, v); }, true);
 #elif defined(CASE_filter_without_a_parameter)
 // expect-error: the lambda passed to where must take \(Expr value\) or \(Expr key, Expr value\)
-Expr e = for_list(
-    xs, [](Expr v) { return v; }, where([] { return true; }));
+Expr e = for_list(xs, [](Expr v) { return v; }, where([] { return true; }));
 #elif defined(CASE_filter_without_a_condition)
 // expect-error: the lambda passed to where must return a condition
-Expr e = for_list(
-    xs, [](Expr v) { return v; }, where([](Expr) {}));
+Expr e = for_list(xs, [](Expr v) { return v; }, where([](Expr) {}));
 #elif defined(CASE_template_without_a_parameter)
 // expect-error: the lambda passed to template_for must take \(Expr value\) or \(Expr key, Expr value\)
 Expr e = template_for(xs, [] { return "a"; });

@@ -15,7 +15,7 @@ if ! command -v terraform >/dev/null; then
   [[ ${TFPP_REQUIRE_TERRAFORM:-} != 1 ]] || { echo 'there is no terraform on PATH'; exit 1; }
   skip 'install terraform'
 fi
-for program in python3 clang-format-14; do
+for program in python3 clang-format-22; do
   command -v "$program" >/dev/null || skip "install $program"
 done
 # Neither the developer's settings nor an earlier run may affect the output.
@@ -27,12 +27,12 @@ print(json.load(sys.stdin)["terraform_version"])')
 [[ -n $made_from ]] || { printf '%s does not say what it was made from\n' "$header"; exit 1; }
 [[ $made_from == "$installed" ]] || skip "$header is from $made_from, terraform is $installed"
 
-if ! diff -u "$header" <(scripts/generate/generate_functions.py | clang-format-14 --assume-filename="$header"); then
-  printf 'please run: scripts/generate/generate_functions.py | clang-format-14 --assume-filename=%s\n' "$header"
+if ! diff -u "$header" <(scripts/generate/generate_functions.py | clang-format-22 --assume-filename="$header"); then
+  printf 'please run: scripts/generate/generate_functions.py | clang-format-22 --assume-filename=%s\n' "$header"
   exit 1
 fi
 definitions=include/tfpp/impl/document/expr/functions.ipp
-if ! diff -u $definitions <(scripts/generate/generate_functions.py --definitions | clang-format-14 --assume-filename="$header"); then
+if ! diff -u $definitions <(scripts/generate/generate_functions.py --definitions | clang-format-22 --assume-filename="$header"); then
   printf 'please run: scripts/generate/generate_functions.py --definitions > %s; ./dev format\n' $definitions
   exit 1
 fi

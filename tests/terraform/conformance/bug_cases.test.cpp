@@ -365,11 +365,8 @@ BOOST_AUTO_TEST_CASE(rejects_invalid_ignore_changes) {
   BOOST_TEST(rejects([] { return Lifecycle().ignore_changes({"all"}); }, {"ignore_changes"}));
   BOOST_TEST(rejects([] { return Lifecycle().ignore_changes("*"); }, {"ignore_changes"}));
   BOOST_TEST(rejects([] { return Lifecycle().ignore_changes({"*"}); }, {"ignore_changes"}));
-  BOOST_TEST(rejects(
-      [] {
-        return Lifecycle().ignore_changes({Value{{"input", "k"}}});
-      },
-      {"ignore_changes"}));
+  BOOST_TEST(rejects([] { return Lifecycle().ignore_changes({Value{{"input", "k"}}}); },
+                     {"ignore_changes"}));
   BOOST_TEST(rejects([] { return Lifecycle().ignore_changes({"${input}"}); }, {"ignore_changes"}));
 }
 
@@ -409,11 +406,8 @@ BOOST_AUTO_TEST_CASE(rejects_invalid_strings_and_numbers) {
 BOOST_AUTO_TEST_CASE(rejects_duplicates) {
   BOOST_TEST(rejects([] { return output_of({{"k", 1}, {"k", 2}}); }, {"\"k\"", "twice"}));
   BOOST_TEST(rejects([] { return Locals({{"a", 1}, {"a", 2}}); }, {"a", "twice"}));
-  BOOST_TEST(rejects(
-      [] {
-        return document_of(Locals({{"a", 1}}), Locals({{"a", 2}}));
-      },
-      {"\"a\"", "twice"}));
+  BOOST_TEST(rejects([] { return document_of(Locals({{"a", 1}}), Locals({{"a", 2}})); },
+                     {"\"a\"", "twice"}));
   BOOST_TEST(written(data_named("a").set("input", 1).set("input", 2)) ==
              R"({"resource":{"terraform_data":{"a":{"input":2}}}})");
 }

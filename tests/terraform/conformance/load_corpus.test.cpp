@@ -131,9 +131,8 @@ BOOST_AUTO_TEST_CASE(a_rewritten_file_gets_the_same_verdict,
       const std::string text = file.text();
       const Loaded loaded = tfpp::load(text);
       if (!loaded) continue;
-      auto original = std::async(std::launch::async, [&] {
-        return TerraformJudge::validate({{"main.tf.json", text}});
-      });
+      auto original = std::async(
+          std::launch::async, [&] { return TerraformJudge::validate({{"main.tf.json", text}}); });
       const Verdict rewritten = TerraformJudge::validate({{"main.tf.json", to_json(*loaded)}});
       BOOST_TEST(summaries(original.get()) == summaries(rewritten), rewritten);
     }
@@ -167,9 +166,8 @@ BOOST_AUTO_TEST_CASE(a_rewritten_file_produces_the_same_plan,
       const std::string text = file.text();
       const Loaded loaded = tfpp::load(text);
       if (!loaded) continue;
-      auto original = std::async(std::launch::async, [&] {
-        return judge.plan({{"main.tf.json", text}});
-      });
+      auto original =
+          std::async(std::launch::async, [&] { return judge.plan({{"main.tf.json", text}}); });
       const ReplayJudge::Plan rewritten = judge.plan({{"main.tf.json", to_json(*loaded)}});
       const ReplayJudge::Plan expected = original.get();
       BOOST_TEST(summaries(expected.verdict) == summaries(rewritten.verdict), rewritten.verdict);

@@ -46,9 +46,7 @@ BOOST_AUTO_TEST_CASE(for_expressions_evaluate_as_expected) {
   q.ask("list", for_list(xs, [](Expr v) { return v * 2; }), array{6, 2, 4, 2});
   q.ask("index", for_list(xs, [](Expr k, Expr v) { return k * 10 + v; }), array{3, 11, 22, 31});
   q.ask("filter",
-        for_list(
-            xs, [](Expr v) { return v; }, where([](Expr v) { return v > 1; })),
-        array{3, 2});
+        for_list(xs, [](Expr v) { return v; }, where([](Expr v) { return v > 1; })), array{3, 2});
   q.ask("filter by index",
         for_list(
             xs, [](Expr v) { return v; }, where([](Expr k, Expr) { return k % 2 == 0; })),
@@ -69,11 +67,7 @@ BOOST_AUTO_TEST_CASE(for_expressions_evaluate_as_expected) {
             m, [](Expr k, Expr v) { return entry(v.attr("kind"), k); }, grouped,
             where([](Expr k, Expr) { return k != "a"; })),
         object{{"x", array{"c"}}, {"y", array{"b"}}});
-  q.ask("objects",
-        for_list(List{1},
-                 [](Expr v) {
-                   return Object{{"a", v}, {"b c", List{v}}};
-                 }),
+  q.ask("objects", for_list(List{1}, [](Expr v) { return Object{{"a", v}, {"b c", List{v}}}; }),
         array{object{{"a", 1}, {"b c", array{1}}}});
   q.ask("conditional as result and condition",
         for_list(
@@ -97,9 +91,7 @@ BOOST_AUTO_TEST_CASE(loop_variables_bind_like_lambda_parameters) {
   const Expr doubled = for_list(List{1, 2}, [](Expr v) { return v * 2; });
   q.ask("inner and outer",
         for_list(List{1, 2},
-                 [](Expr a) {
-                   return for_list(List{10, 20}, [&](Expr b) { return a + b; });
-                 }),
+                 [](Expr a) { return for_list(List{10, 20}, [&](Expr b) { return a + b; }); }),
         array{array{11, 21}, array{12, 22}});
   q.ask("keys of both",
         for_map({{"p", {{"q", 1}}}},
@@ -109,23 +101,17 @@ BOOST_AUTO_TEST_CASE(loop_variables_bind_like_lambda_parameters) {
                                }));
                 }),
         object{{"p", object{{"pq", 1}}}});
-  q.ask("a loop from outside",
-        for_list(List{1, 2},
-                 [&](Expr a) {
-                   return List{a, doubled};
-                 }),
+  q.ask("a loop from outside", for_list(List{1, 2}, [&](Expr a) { return List{a, doubled}; }),
         array{array{1, array{2, 4}}, array{2, array{2, 4}}});
   q.ask("a loop from outside in a loop of its own",
-        for_list(List{5},
-                 [&](Expr a) {
-                   return for_list(doubled, [&](Expr b) { return List{a, b, doubled}; });
-                 }),
+        for_list(
+            List{5},
+            [&](Expr a) { return for_list(doubled, [&](Expr b) { return List{a, b, doubled}; }); }),
         boost::json::parse("[[[5,2,[2,4]],[5,4,[2,4]]]]"));
   q.ask("a loop in native syntax with the names of ours",
-        for_list(List{5},
-                 [](Expr a) {
-                   return List{a, expr("[for v in [1] : [for k2, v2 in [v] : v2 + k2]]")};
-                 }),
+        for_list(
+            List{5},
+            [](Expr a) { return List{a, expr("[for v in [1] : [for k2, v2 in [v] : v2 + k2]]")}; }),
         boost::json::parse("[[5,[[1]]]]"));
   const std::string inner =
       to_native(for_list(List{5}, [](Expr a) { return a + Iterator("v").value; }));

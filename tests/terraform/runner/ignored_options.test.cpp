@@ -57,11 +57,8 @@ BOOST_AUTO_TEST_CASE(a_misspelled_variable_fails_but_a_variable_file_may_have_ot
 BOOST_AUTO_TEST_CASE(a_variable_of_a_project_must_be_declared_by_one_root) {
   const Project project = Project().add(root_with("a", 1), root_with("b", 1).add(Variable("env")));
   project.save(top.path());
-  BOOST_TEST(rejects(
-      [&] {
-        return apply(project, {{"env", 1}, {"evn", 1}});
-      },
-      {"\"evn\"", "no root"}));
+  BOOST_TEST(
+      rejects([&] { return apply(project, {{"env", 1}, {"evn", 1}}); }, {"\"evn\"", "no root"}));
   BOOST_TEST(!has("a/terraform.tfstate"));
   BOOST_TEST(static_cast<bool>(apply(project, {{"env", 1}})));
 }

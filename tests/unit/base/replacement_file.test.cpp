@@ -42,7 +42,7 @@ std::ptrdiff_t files_in(const fs::path& folder) {
 /// Identifies a file, so that a test can detect whether it was replaced or modified.
 struct Identity {
   explicit Identity(const fs::path& file) {
-    struct stat status {};
+    struct stat status{};
     BOOST_REQUIRE(::lstat(file.c_str(), &status) == 0);
     inode = status.st_ino;
     mode = status.st_mode & 07777U;

@@ -92,11 +92,8 @@ BOOST_AUTO_TEST_CASE(treats_files_in_memory_like_files_in_a_directory) {
 
 BOOST_AUTO_TEST_CASE(requires_unique_file_names) {
   const Document one;
-  BOOST_TEST(rejects(
-      [&] {
-        return tfpp::check({{"x.tf.json", &one}, {"x.tf.json", &one}});
-      },
-      {"two files of the module are named x.tf.json"}));
+  BOOST_TEST(rejects([&] { return tfpp::check({{"x.tf.json", &one}, {"x.tf.json", &one}}); },
+                     {"two files of the module are named x.tf.json"}));
   BOOST_TEST(rejects([&] { return tfpp::check({&one, nullptr}); }, {"is null"}));
   BOOST_TEST(tfpp::check(ModuleFiles(std::initializer_list<ModuleFile>{})).empty());
   BOOST_TEST(tfpp::check({&one, &one}).empty());

@@ -50,11 +50,8 @@ BOOST_AUTO_TEST_CASE(round_trips_through_a_file) {
 BOOST_AUTO_TEST_CASE(is_one_object_of_names_and_values) {
   BOOST_TEST(says(load("[]", {.kind = FileKind::backend}).diagnostics().text(),
                   {"Backend settings", "single JSON object"}));
-  BOOST_TEST(rejects(
-      [] {
-        return BackendConfig({{"a", 1}, {"a", 2}});
-      },
-      {"the value of a is set twice"}));
+  BOOST_TEST(
+      rejects([] { return BackendConfig({{"a", 1}, {"a", 2}}); }, {"the value of a is set twice"}));
   BOOST_TEST(rejects([] { return BackendConfig(Document()); },
                      {"a configuration file is not a backend configuration file"}));
   BackendConfig into;

@@ -82,11 +82,8 @@ BOOST_AUTO_TEST_CASE(an_absent_value_removes_the_argument) {
 }
 
 BOOST_AUTO_TEST_CASE(rejects_duplicate_arguments_in_braces) {
-  BOOST_TEST(rejects(
-      [] {
-        return Body().block("x", {{"a", 1}, {"b", 2}, {"a", 3}});
-      },
-      {"a", "twice"}));
+  BOOST_TEST(
+      rejects([] { return Body().block("x", {{"a", 1}, {"b", 2}, {"a", 3}}); }, {"a", "twice"}));
   BOOST_TEST(rejects([] { return Body({{"a", 1}, {"b", 2}, {"a", 3}}); }, {"a", "twice"}));
 }
 
@@ -102,11 +99,8 @@ BOOST_AUTO_TEST_CASE(argument_names_must_be_identifiers) {
 BOOST_AUTO_TEST_CASE(rejects_an_expression_as_an_argument_name) {
   const Expr name = var("x");
   BOOST_TEST(rejects([&] { return Body({{name, 1}}); }, {"argument name must be a string"}));
-  BOOST_TEST(rejects(
-      [&] {
-        return Body().block("x", {{name, 1}});
-      },
-      {"argument name must be a string"}));
+  BOOST_TEST(
+      rejects([&] { return Body().block("x", {{name, 1}}); }, {"argument name must be a string"}));
 }
 
 // Large bodies switch to a hash table. The behavior must be the same on both sides of the
@@ -281,11 +275,8 @@ BOOST_AUTO_TEST_CASE(builds_blocks_from_objects_maps_and_ranges) {
   BOOST_TEST(body_text(Body().block("v", std::vector<Body>())) == "{}");
   BOOST_TEST(rejects([] { return Body().block("v", List{1}); }, {"v", "object"}));
   BOOST_TEST(rejects([] { return Body().block("v", Value(var("x"))); }, {"v", "object"}));
-  BOOST_TEST(rejects(
-      [] {
-        return Body().block("v", Object{{var("x"), 1}});
-      },
-      {"v", "must be a string"}));
+  BOOST_TEST(
+      rejects([] { return Body().block("v", Object{{var("x"), 1}}); }, {"v", "must be a string"}));
   BOOST_TEST(rejects([] { return Body().block("v", Object{{"a b", 1}}); }, {"a b", "identifier"}));
 }
 
@@ -437,11 +428,8 @@ BOOST_AUTO_TEST_CASE(rejects_an_iterator_that_shadows_or_follows_the_content) {
 BOOST_AUTO_TEST_CASE(requires_one_content_block_and_a_valid_iterator) {
   BOOST_TEST(rejects([] { return Dynamic("s").iterator("a b"); },
                      {"dynamic \"s\"", "iterator", "identifier"}));
-  BOOST_TEST(rejects(
-      [] {
-        return Dynamic("s").content({{"n", 1}}).content({{"n", 2}});
-      },
-      {"dynamic \"s\"", "content"}));
+  BOOST_TEST(rejects([] { return Dynamic("s").content({{"n", 1}}).content({{"n", 2}}); },
+                     {"dynamic \"s\"", "content"}));
   BOOST_TEST(rejects([] { return Dynamic("s").set("content", 1); }, {"nested block"}));
   BOOST_TEST(rejects([] { return Dynamic("s").set("other", 1); }, {"other"}));
 }
@@ -551,9 +539,8 @@ BOOST_AUTO_TEST_CASE(errors_leave_the_body_unchanged) {
     check_rejected([&] { body.set("new", {{"k", 1}, {"k", 2}}); });
     check_rejected([&] { body.set("a1", List{1, "\xff"}); });
     check_rejected([&] { body.set(std::string("no name"), 1); });
-    check_rejected([&] {
-      body.set("a1", {{"deep", List{std::numeric_limits<double>::infinity()}}});
-    });
+    check_rejected(
+        [&] { body.set("a1", {{"deep", List{std::numeric_limits<double>::infinity()}}}); });
     check_rejected([&] { body.block("b", {{"n", 1}, {"m", "\xff"}}); });
     check_rejected([&] { body.block("b", {{"n", 1}, {"n", 1}}); });
     check_rejected([&] { body.block("b", {"\xff"}, {{"n", 1}}); });
@@ -583,21 +570,12 @@ BOOST_AUTO_TEST_CASE(errors_name_the_block_argument_and_line) {
   const std::string line = line_of(block);
   BOOST_TEST(
       rejects([&] { return block.set("size", "\xff"); }, {"x \"label\"", line, "size", "UTF-8"}));
-  BOOST_TEST(rejects(
-      [&] {
-        return block.block("disk", {{"size", "\xff"}});
-      },
-      {"x \"label\"", line, "disk", "size", "UTF-8"}));
-  BOOST_TEST(rejects(
-      [&] {
-        return block.block("disk", {"l"}, {{"size", "\xff"}});
-      },
-      {"x \"label\"", line, "disk", "size", "UTF-8"}));
-  BOOST_TEST(rejects(
-      [&] {
-        return block.block("disk", {{"size", 1}, {"size", 2}});
-      },
-      {"x \"label\"", line, "disk", "size", "twice"}));
+  BOOST_TEST(rejects([&] { return block.block("disk", {{"size", "\xff"}}); },
+                     {"x \"label\"", line, "disk", "size", "UTF-8"}));
+  BOOST_TEST(rejects([&] { return block.block("disk", {"l"}, {{"size", "\xff"}}); },
+                     {"x \"label\"", line, "disk", "size", "UTF-8"}));
+  BOOST_TEST(rejects([&] { return block.block("disk", {{"size", 1}, {"size", 2}}); },
+                     {"x \"label\"", line, "disk", "size", "twice"}));
   BOOST_TEST(rejects([&] { return block.comment("\xff"); }, {"x \"label\"", line, "UTF-8"}));
   BOOST_TEST(rejects([] { return Body().set("size", "\xff"); }, {"size", "UTF-8"}));
   BOOST_TEST(
@@ -697,16 +675,10 @@ BOOST_AUTO_TEST_CASE(using_a_moved_from_block_throws) {
 BOOST_AUTO_TEST_CASE(using_a_moved_from_value_throws) {
   const auto check = [](auto value) {
     const auto to = std::move(value);
-    BOOST_TEST(rejects(
-        [&] {
-          return Body{{"x", value}};
-        },  // NOLINT(bugprone-use-after-move)
-        {"cannot use a moved-from"}));
-    BOOST_TEST(rejects(
-        [&] {
-          return Body{{"x", List{Object{{"k", value}}}}};
-        },
-        {"cannot use a moved-from"}));
+    BOOST_TEST(rejects([&] { return Body{{"x", value}}; },  // NOLINT(bugprone-use-after-move)
+                       {"cannot use a moved-from"}));
+    BOOST_TEST(rejects([&] { return Body{{"x", List{Object{{"k", value}}}}}; },
+                       {"cannot use a moved-from"}));
     BOOST_CHECK_NO_THROW((Body{{"x", to}}));
   };
   check(Value(1));

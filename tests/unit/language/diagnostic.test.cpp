@@ -50,9 +50,8 @@ Diagnostic full() {
 }
 
 template <class Stream>
-constexpr bool takes_diagnostics = requires(Stream& stream, Diagnostics& list) {
-  stream << list << list[0];
-};
+constexpr bool takes_diagnostics =
+    requires(Stream& stream, Diagnostics& list) { stream << list << list[0]; };
 
 BOOST_AUTO_TEST_SUITE(diagnostic_text)
 

@@ -69,10 +69,8 @@ void expect_like_braces(const X& body) {
 }
 
 template <class B>
-concept ShowsPlumbing = requires(B block) {
-  block.tape();
-}
-|| requires(B block) { block.add_items(block); };
+concept ShowsPlumbing =
+    requires(B block) { block.tape(); } || requires(B block) { block.add_items(block); };
 
 BOOST_AUTO_TEST_SUITE(from_data)
 
@@ -149,11 +147,8 @@ BOOST_AUTO_TEST_CASE(takes_labels_from_a_range) {
       written(
           web().block("b", boost::json::array{"x", "y"}, {{"a", 1}}).block("c", Strings(), {})) ==
       written(web().block("b", {"x", "y"}, {{"a", 1}}).block("c", {})));
-  BOOST_TEST(rejects(
-      [] {
-        return Block("b", boost::json::array{1, 2});
-      },
-      {"a label must be a string"}));
+  BOOST_TEST(
+      rejects([] { return Block("b", boost::json::array{1, 2}); }, {"a label must be a string"}));
 }
 
 BOOST_AUTO_TEST_CASE(copies_the_elements_of_a_json_array) {

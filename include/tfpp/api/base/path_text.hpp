@@ -16,7 +16,7 @@ class PathText : public std::string {
   PathText(std::string_view text);
   PathText(const char* text);
   template <class Path>
-  requires requires(const Path& path) { path.generic_u8string(); }
+    requires requires(const Path& path) { path.generic_u8string(); }
   PathText(const Path& path) {
     if constexpr (sizeof path.native()[0] == 1) {
       assign(path.generic_string());

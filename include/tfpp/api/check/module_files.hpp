@@ -42,7 +42,8 @@ class ModuleFiles {
   ModuleFiles(std::initializer_list<ModuleFile> files);
   /// Accepts a range of (name, document) pairs, such as a map.
   template <detail::Range Files>
-  requires detail::DocumentByName<detail::ElementOf<Files>> ModuleFiles(const Files& files) {
+    requires detail::DocumentByName<detail::ElementOf<Files>>
+  ModuleFiles(const Files& files) {
     for (const auto& [name, document] : files)
       files_.push_back({std::string(name), &static_cast<const Document&>(document)});
   }

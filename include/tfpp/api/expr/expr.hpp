@@ -68,7 +68,8 @@ concept BlockOperand =
 /// referable block.
 template <class L, class R>
 concept AnyOperands = (std::derived_from<L, Expr> || std::derived_from<R, Expr> ||
-                       BlockOperand<L> || BlockOperand<R>)&&Viewable<L, true>&& Viewable<R, true>;
+                       BlockOperand<L> || BlockOperand<R>) &&
+                      Viewable<L, true> && Viewable<R, true>;
 
 /// Operands of `==` and `!=`. Excludes two blocks, which <tfpp/compare.hpp> compares by content.
 template <class L, class R>
@@ -99,7 +100,7 @@ struct Printing;
 class Printable {
  public:
   template <class Stream, std::derived_from<Printable> T>
-  requires requires(Stream& stream) { stream.rdbuf(); }
+    requires requires(Stream& stream) { stream.rdbuf(); }
   friend Stream& operator<<(Stream& stream, const T& printed) {
     static_assert(
         requires { sizeof(Printing<T>); }, "include <tfpp/ostream.hpp> to print it with <<");
@@ -131,78 +132,78 @@ class ExpressionOperators : public Printable {
 
   /// Builds a sum of numbers.
   template <class L, class R>
-  requires AnyOperands<L, R>
+    requires AnyOperands<L, R>
   [[nodiscard]] friend auto operator+(const L& left, const R& right) {
     check_arithmetic<L, R>();
     return binary(left, " + ", right, Precedence::additive);
   }
   /// Builds a difference of numbers.
   template <class L, class R>
-  requires AnyOperands<L, R>
+    requires AnyOperands<L, R>
   [[nodiscard]] friend auto operator-(const L& left, const R& right) {
     check_arithmetic<L, R>();
     return binary(left, " - ", right, Precedence::additive);
   }
   /// Builds a product.
   template <class L, class R>
-  requires AnyOperands<L, R>
+    requires AnyOperands<L, R>
   [[nodiscard]] friend auto operator*(const L& left, const R& right) {
     check_arithmetic<L, R>();
     return binary(left, " * ", right, Precedence::multiplicative);
   }
   /// Builds a quotient, which Terraform does not round to a whole number.
   template <class L, class R>
-  requires AnyOperands<L, R>
+    requires AnyOperands<L, R>
   [[nodiscard]] friend auto operator/(const L& left, const R& right) {
     check_arithmetic<L, R>();
     return binary(left, " / ", right, Precedence::multiplicative);
   }
   /// Builds the remainder of a division.
   template <class L, class R>
-  requires AnyOperands<L, R>
+    requires AnyOperands<L, R>
   [[nodiscard]] friend auto operator%(const L& left, const R& right) {
     check_arithmetic<L, R>();
     return binary(left, " % ", right, Precedence::multiplicative);
   }
   template <class L, class R>
-  requires Operands<L, R>
+    requires Operands<L, R>
   [[nodiscard]] friend auto operator==(const L& left, const R& right) {
     return binary(left, " == ", right, Precedence::equality);
   }
   template <class L, class R>
-  requires Operands<L, R>
+    requires Operands<L, R>
   [[nodiscard]] friend auto operator!=(const L& left, const R& right) {
     return binary(left, " != ", right, Precedence::equality);
   }
   template <class L, class R>
-  requires AnyOperands<L, R>
+    requires AnyOperands<L, R>
   [[nodiscard]] friend auto operator<(const L& left, const R& right) {
     return binary(left, " < ", right, Precedence::comparison);
   }
   template <class L, class R>
-  requires AnyOperands<L, R>
+    requires AnyOperands<L, R>
   [[nodiscard]] friend auto operator<=(const L& left, const R& right) {
     return binary(left, " <= ", right, Precedence::comparison);
   }
   template <class L, class R>
-  requires AnyOperands<L, R>
+    requires AnyOperands<L, R>
   [[nodiscard]] friend auto operator>(const L& left, const R& right) {
     return binary(left, " > ", right, Precedence::comparison);
   }
   template <class L, class R>
-  requires AnyOperands<L, R>
+    requires AnyOperands<L, R>
   [[nodiscard]] friend auto operator>=(const L& left, const R& right) {
     return binary(left, " >= ", right, Precedence::comparison);
   }
   /// Builds a logical AND. C++ evaluates both operands.
   template <class L, class R>
-  requires AnyOperands<L, R>
+    requires AnyOperands<L, R>
   [[nodiscard]] friend auto operator&&(const L& left, const R& right) {
     return binary(left, " && ", right, Precedence::logical_and);
   }
   /// Builds a logical OR. C++ evaluates both operands.
   template <class L, class R>
-  requires AnyOperands<L, R>
+    requires AnyOperands<L, R>
   [[nodiscard]] friend auto operator||(const L& left, const R& right) {
     return binary(left, " || ", right, Precedence::logical_or);
   }

@@ -97,7 +97,7 @@ consteval bool check_list_options() {
 
 template <class... Options>
 consteval bool check_map_options() {
-  constexpr bool known = ((is_where<Options> || is_grouped<Options>)&&...);
+  constexpr bool known = ((is_where<Options> || is_grouped<Options>) && ...);
   constexpr bool one_where = (std::size_t{is_where<Options>} + ... + 0U) <= 1;
   constexpr bool one_grouped = (std::size_t{is_grouped<Options>} + ... + 0U) <= 1;
   static_assert(known, "the options of for_map are where(...) and grouped");

@@ -47,7 +47,8 @@ class Template {  // Write ::Template for a type of your own.
 
   /// Rejects at compile time a type that is known not to convert to a string.
   template <class T>
-  requires(!detail::has_text<T>()) Template& interpolate(const T& /*value*/) & TFPP_LIFETIMEBOUND {
+    requires(!detail::has_text<T>())
+  Template& interpolate(const T& /*value*/) & TFPP_LIFETIMEBOUND {
     detail::check_template_operand<T>();
     return *this;
   }

@@ -128,8 +128,8 @@ concept Typed = std::derived_from<T, TypedExpr>;
 
 /// Subsumes `Operands`, so overload resolution prefers the typed operators to those of `Expr`.
 template <class L, class R>
-concept TypedOperands = Operands<L, R> &&
-    (std::derived_from<L, TypedExpr> || std::derived_from<R, TypedExpr>);
+concept TypedOperands =
+    Operands<L, R> && (std::derived_from<L, TypedExpr> || std::derived_from<R, TypedExpr>);
 
 // These are templates only to delay the instantiation of `Ref` until it is defined.
 template <class...>
@@ -165,67 +165,67 @@ Ref<bool_result<L, R>> combine_bools(const L& left, std::string_view op, const R
 class TypedExpr : public Expr {
  public:
   template <class L, class R>
-  requires TypedOperands<L, R>
+    requires TypedOperands<L, R>
   [[nodiscard]] friend auto operator+(const L& left, const R& right) {
     return calculate(left, " + ", right, Precedence::additive);
   }
   template <class L, class R>
-  requires TypedOperands<L, R>
+    requires TypedOperands<L, R>
   [[nodiscard]] friend auto operator-(const L& left, const R& right) {
     return calculate(left, " - ", right, Precedence::additive);
   }
   template <class L, class R>
-  requires TypedOperands<L, R>
+    requires TypedOperands<L, R>
   [[nodiscard]] friend auto operator*(const L& left, const R& right) {
     return calculate(left, " * ", right, Precedence::multiplicative);
   }
   template <class L, class R>
-  requires TypedOperands<L, R>
+    requires TypedOperands<L, R>
   [[nodiscard]] friend auto operator/(const L& left, const R& right) {
     return calculate(left, " / ", right, Precedence::multiplicative);
   }
   template <class L, class R>
-  requires TypedOperands<L, R>
+    requires TypedOperands<L, R>
   [[nodiscard]] friend auto operator%(const L& left, const R& right) {
     return calculate(left, " % ", right, Precedence::multiplicative);
   }
   template <class L, class R>
-  requires TypedOperands<L, R>
+    requires TypedOperands<L, R>
   [[nodiscard]] friend auto operator==(const L& left, const R& right) {
     return equate(left, " == ", right);
   }
   template <class L, class R>
-  requires TypedOperands<L, R>
+    requires TypedOperands<L, R>
   [[nodiscard]] friend auto operator!=(const L& left, const R& right) {
     return equate(left, " != ", right);
   }
   template <class L, class R>
-  requires TypedOperands<L, R>
+    requires TypedOperands<L, R>
   [[nodiscard]] friend auto operator<(const L& left, const R& right) {
     return compare(left, " < ", right);
   }
   template <class L, class R>
-  requires TypedOperands<L, R>
+    requires TypedOperands<L, R>
   [[nodiscard]] friend auto operator<=(const L& left, const R& right) {
     return compare(left, " <= ", right);
   }
   template <class L, class R>
-  requires TypedOperands<L, R>
+    requires TypedOperands<L, R>
   [[nodiscard]] friend auto operator>(const L& left, const R& right) {
     return compare(left, " > ", right);
   }
   template <class L, class R>
-  requires TypedOperands<L, R>
+    requires TypedOperands<L, R>
   [[nodiscard]] friend auto operator>=(const L& left, const R& right) {
     return compare(left, " >= ", right);
   }
   template <class L, class R>
-  requires TypedOperands<L, R>
+    requires TypedOperands<L, R>
   [[nodiscard]] friend auto operator&&(const L& left, const R& right) {
     return combine_bools(left, " && ", right, Precedence::logical_and);
   }
   template <class L, class R>
-  requires TypedOperands<L, R>
+    requires TypedOperands<L, R>
   [[nodiscard]] friend auto operator||(const L& left, const R& right) {
     return combine_bools(left, " || ", right, Precedence::logical_or);
   }
@@ -267,8 +267,8 @@ class [[nodiscard]] Ref : public detail::TypedExpr {
   explicit Ref(Expr expression) : TypedExpr(std::move(expression)) {}
   /// Converts from any type that Terraform converts to `T` automatically.
   template <KnownType From>
-  requires(From != T && detail::converts(From, T))
-      Ref(const Ref<From>& other)  // NOLINT(google-explicit-constructor)
+    requires(From != T && detail::converts(From, T))
+  Ref(const Ref<From>& other)  // NOLINT(google-explicit-constructor)
       : TypedExpr(static_cast<const Expr&>(other)) {}
 
   /// Accesses an attribute of an object or an element of a map. Does not compile for other types.
@@ -371,10 +371,10 @@ template <KnownType T>
 /// @param condition selects `yes` if it is true, and `no` otherwise
 /// @see https://developer.hashicorp.com/terraform/language/expressions/conditionals
 template <class Condition, class Yes = ValueView, class No = ValueView>
-requires((detail::Typed<Condition> || detail::Typed<Yes> ||
-          detail::Typed<No>)&&detail::Viewable<Condition, true>&& detail::Viewable<Yes, true>&&
-             detail::Viewable<No, true>)
-    [[nodiscard]] auto cond(const Condition& condition, const Yes& yes, const No& no) {
+  requires((detail::Typed<Condition> || detail::Typed<Yes> || detail::Typed<No>) &&
+           detail::Viewable<Condition, true> && detail::Viewable<Yes, true> &&
+           detail::Viewable<No, true>)
+[[nodiscard]] auto cond(const Condition& condition, const Yes& yes, const No& no) {
   constexpr KnownType yes_type = detail::static_type<Yes>();
   constexpr KnownType no_type = detail::static_type<No>();
   detail::check_bool_operand<Condition>();

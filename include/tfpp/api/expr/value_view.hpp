@@ -33,15 +33,17 @@ class BasicKey {
   template <std::size_t N>
   consteval BasicKey(const char (&literal)[N]) : text_(detail::literal_name(literal)) {}
   template <detail::TextLike T>
-  requires(!std::same_as<T, Expr> && !std::is_array_v<T>) BasicKey(const T& name)
+    requires(!std::same_as<T, Expr> && !std::is_array_v<T>)
+  BasicKey(const T& name)
       : text_(detail::text::KeyText::from_text(detail::text::checked_view(name))) {}
   template <std::size_t N>
   BasicKey(char (&buffer)[N]) : BasicKey(detail::text::c_string(buffer, N)) {}
-  BasicKey(const Expr& name) requires Expressions
-      : text_(detail::text::KeyText::from_text(name.view().text)),
-        expr_(&name) {}
+  BasicKey(const Expr& name)
+    requires Expressions
+      : text_(detail::text::KeyText::from_text(name.view().text)), expr_(&name) {}
   template <std::derived_from<Expr> T>
-  requires(!Expressions) BasicKey(const T& /*name*/) : text_(detail::text::KeyText::from_text({})) {
+    requires(!Expressions)
+  BasicKey(const T& /*name*/) : text_(detail::text::KeyText::from_text({})) {
     detail::reject_value<T, Expressions>();
   }
   // NOLINTEND(google-explicit-constructor)
@@ -77,8 +79,8 @@ struct BasicMember;
 namespace detail {
 template <class T>
 concept CopiedByView = TFPP_IS(same, T, bool) || TFPP_IS(same, T, float) ||
-    TFPP_IS(same, T, double) || TFPP_IS(same, T, std::string_view) ||
-    (!TFPP_IS(class, T) && text::Integer<T> && sizeof(T) <= sizeof(long long));
+                       TFPP_IS(same, T, double) || TFPP_IS(same, T, std::string_view) ||
+                       (!TFPP_IS(class, T) && text::Integer<T> && sizeof(T) <= sizeof(long long));
 template <class T>
 inline constexpr bool is_char_array = false;
 template <std::size_t N>
@@ -89,9 +91,9 @@ concept ReferredByView = !is_char_array<T> && !CopiedByView<T> && !TFPP_IS(same,
 
 /// A class that is written as a string, a list or a map only because it looks like one.
 template <class T>
-concept ConvertedByShape = TFPP_IS(class, T) && !std::derived_from<T, Expr> && !EmitsValue<T> &&
-                           !OptionalLike<T> && !BlockLike<T> &&
-                           (TextLike<T> || PathLike<T> || (Range<T> && !OnlyIterable<T>));
+concept ConvertedByShape =
+    TFPP_IS(class, T) && !std::derived_from<T, Expr> && !EmitsValue<T> && !OptionalLike<T> &&
+    !BlockLike<T> && (TextLike<T> || PathLike<T> || (Range<T> && !OnlyIterable<T>));
 
 // Unlike `BasicView::emit`, these are no templates, so a user's file does not compile them.
 void emit_view(ValueSink& sink, const ValueView& value);
@@ -150,8 +152,9 @@ class BasicView {
   BasicView(const volatile char* text TFPP_LIFETIMEBOUND)
       : kind_(Kind::text), text_(detail::text::c_string(const_cast<const char*>(text))) {}
   template <class T>
-  requires detail::is_char_array<T> BasicView(const T& text TFPP_LIFETIMEBOUND)
-  noexcept : kind_(Kind::text), text_(detail::text::c_string(text, sizeof text)) {}
+    requires detail::is_char_array<T>
+  BasicView(const T& text TFPP_LIFETIMEBOUND) noexcept
+      : kind_(Kind::text), text_(detail::text::c_string(text, sizeof text)) {}
   // Not a template, so that g++ warns about `NULL`, which no overload can tell from `0L`.
   BasicView(const long& value) noexcept : BasicView(static_cast<long long>(value)) {}
   BasicView(std::initializer_list<BasicMember<Expressions>> members TFPP_LIFETIMEBOUND) noexcept
@@ -164,8 +167,8 @@ class BasicView {
   }
   // These types are copied, so the view may outlive them.
   template <class T>
-  requires detail::CopiedByView<T> BasicView(const T& value)
-  noexcept {
+    requires detail::CopiedByView<T>
+  BasicView(const T& value) noexcept {
     if constexpr (std::same_as<T, bool>) {
       kind_ = Kind::boolean;
       boolean_ = value;
@@ -194,8 +197,8 @@ class BasicView {
   // A single template handles all other types, because overload resolution dominates the compile
   // time of a call.
   template <class T>
-  requires detail::ReferredByView<T> &&
-      (!std::derived_from<T, BasicView>)BasicView(const T& value TFPP_LIFETIMEBOUND) {
+    requires detail::ReferredByView<T> && (!std::derived_from<T, BasicView>)
+  BasicView(const T& value TFPP_LIFETIMEBOUND) {
     if constexpr (detail::ConvertedByShape<T>) detail::own_json::reject_writer<T>();
     if constexpr (Expressions && std::derived_from<T, Expr>) {
       kind_ = Kind::expression;
@@ -380,9 +383,9 @@ class BasicView {
 
   /// Blocks are iterable too, but must not become lists.
   template <class T>
-  static constexpr bool is_range = detail::Range<T> &&
-                                   (Expressions || !detail::Referable<T>)&&!detail::BlockLike<T> &&
-                                   !detail::OnlyIterable<T> && !detail::CharacterRange<T>;
+  static constexpr bool is_range =
+      detail::Range<T> && (Expressions || !detail::Referable<T>) && !detail::BlockLike<T> &&
+      !detail::OnlyIterable<T> && !detail::CharacterRange<T>;
 
   static void emit_literal(ValueSink& sink, const void* p) {
     detail::emit_view(sink, *static_cast<const LiteralView*>(p));

@@ -127,7 +127,7 @@ class LoadedValue {
 }
 /// Like the overload above, for a container of strings or paths.
 template <class Paths>
-requires std::is_convertible_v<const typename Paths::value_type&, PathText>
+  requires std::is_convertible_v<const typename Paths::value_type&, PathText>
 [[nodiscard]] LoadedValue load_layers(const Paths& paths) {
   const std::vector<PathText> all(paths.begin(), paths.end());
   return detail::Access::make<LoadedValue>(all.data(), all.data() + all.size());

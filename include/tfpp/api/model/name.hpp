@@ -43,10 +43,12 @@ class Name {
   Name(std::string_view name)  // NOLINT(google-explicit-constructor)
       : Name(detail::text::KeyText::from_text(name)) {}
   template <class T>
-  requires std::same_as<T, const char*> || std::same_as<T, char*> Name(T name)  // NOLINT
+    requires std::same_as<T, const char*> || std::same_as<T, char*>
+  Name(T name)  // NOLINT
       : Name(detail::text::c_string(name)) {}
   template <std::convertible_to<std::string_view> T>
-  requires std::is_class_v<T> Name(const T& name)  // NOLINT(google-explicit-constructor)
+    requires std::is_class_v<T>
+  Name(const T& name)  // NOLINT(google-explicit-constructor)
       : Name(detail::text::checked_view(name)) {}
   template <std::size_t N>
   Name(char (&buffer)[N])  // NOLINT(google-explicit-constructor)
@@ -90,9 +92,8 @@ class SoughtName : public Name {
     if (step < N && text::is_identifier(view().substr(0, step))) this_name_is_not_an_identifier();
   }
   template <std::convertible_to<Name> T>
-  requires(std::is_class_v<T> && !std::convertible_to<T, std::string_view>)
-      SoughtName(const T& name)
-      : Name(name) {}
+    requires(std::is_class_v<T> && !std::convertible_to<T, std::string_view>)
+  SoughtName(const T& name) : Name(name) {}
   // NOLINTEND(google-explicit-constructor)
 };
 

@@ -84,8 +84,8 @@ class TestedPlans {
   // NOLINTBEGIN(google-explicit-constructor): implicit conversion is this type's purpose.
   TestedPlans(const Plan& plan);
   template <class Plans>
-  requires(std::convertible_to<const Plans&, Plan> && !std::derived_from<Plans, Plan>)
-      TestedPlans(const Plans& plans) {
+    requires(std::convertible_to<const Plans&, Plan> && !std::derived_from<Plans, Plan>)
+  TestedPlans(const Plans& plans) {
     if constexpr (std::derived_from<Plans, std::map<std::string, Plan>>) {
       for (const auto& [root, plan] : plans) all_.emplace_back(root, &plan);
     } else {

@@ -51,10 +51,11 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
   /// @throws Error if the project already has a folder with that path. The message names both C++
   ///   lines. Earlier arguments of the call remain added.
   template <class... Folders>
-  requires(sizeof...(Folders) > 0 &&
-           (std::derived_from<std::remove_cvref_t<Folders>,
-                              ProjectFolder<std::remove_cvref_t<Folders>>> &&
-            ...)) Project& add(Folders&&... folders) & TFPP_LIFETIMEBOUND {
+    requires(sizeof...(Folders) > 0 &&
+             (std::derived_from<std::remove_cvref_t<Folders>,
+                                ProjectFolder<std::remove_cvref_t<Folders>>> &&
+              ...))
+  Project& add(Folders&&... folders) & TFPP_LIFETIMEBOUND {
     ((add_folder(folders), detail::mark_added(folders, {})), ...);
     return *this;
   }

@@ -47,15 +47,15 @@ class Matcher {
  public:
   // NOLINTBEGIN(google-explicit-constructor): implicit conversion is this type's purpose.
   template <class T>
-  requires(!std::derived_from<T, Matcher> && !std::derived_from<T, Expr> &&
-           !std::same_as<T, Type> && !std::same_as<T, KnownType> &&
-           !requires(const T& t) { t.use_count(); }) Matcher(const T& value)
-      : Matcher(of_value(value)) {}
+    requires(!std::derived_from<T, Matcher> && !std::derived_from<T, Expr> &&
+             !std::same_as<T, Type> && !std::same_as<T, KnownType> &&
+             !requires(const T& t) { t.use_count(); })
+  Matcher(const T& value) : Matcher(of_value(value)) {}
   Matcher(const Expr& expression) : Matcher(of_value(expression)) {}
   /// Matches a type constraint: `with("type", types::string)`.
   template <class T>
-  requires(std::same_as<T, Type> || std::same_as<T, KnownType>) Matcher(const T& type)
-      : Matcher(of_value(Type(type).text())) {}
+    requires(std::same_as<T, Type> || std::same_as<T, KnownType>)
+  Matcher(const T& type) : Matcher(of_value(Type(type).text())) {}
   Matcher(std::initializer_list<MemberMatcher> members);
   /// Rejects, at compile time, braces that do not form an object.
   template <class T = detail::NotAMember>

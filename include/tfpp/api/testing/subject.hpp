@@ -39,7 +39,7 @@ class Subject {
   Subject(const Loaded& loaded);
   Subject(const LoadedDirectory& directory);
   template <class Path>
-  requires requires(const Path& path) { path.generic_u8string(); }
+    requires requires(const Path& path) { path.generic_u8string(); }
   Subject(const Path& path) : Subject(OnDisk(), PathText(path)) {}
   template <detail::Holder H>
   Subject(const H& holder)

@@ -14,11 +14,11 @@ namespace detail {
 
 /// Detects GoogleTest's `::testing::AssertionResult` without including its header.
 template <class T>
-concept AssertionResult = std::constructible_from<T, bool> &&
-    requires(T result, const std::string& text) {
-  { result << text } -> std::same_as<T&>;
-  result.failure_message();
-};
+concept AssertionResult =
+    std::constructible_from<T, bool> && requires(T result, const std::string& text) {
+      { result << text } -> std::same_as<T&>;
+      result.failure_message();
+    };
 
 class NegatedVerdict;
 

@@ -112,8 +112,8 @@ struct BracedElement : std::false_type {
 template <const char* Name, class T, bool IsInner>
 struct ListElement {
   template <class V>
-  requires(!IsInner || !fits_type<V, T>()) ListElement(const V& element)
-      : value(element) {  // NOLINT(google-explicit-constructor)
+    requires(!IsInner || !fits_type<V, T>())
+  ListElement(const V& element) : value(element) {  // NOLINT(google-explicit-constructor)
     if constexpr (!SequenceType<T>) typed::not_a_list<Name>();
     if constexpr (!fits_type<V, typename T::Element>()) typed::wrong_type<Name, T, V>();
   }
@@ -128,9 +128,8 @@ struct ListElement {
 template <const char* Name, class T>
 struct MapEntry : MemberView {
   template <class V>
-  requires(!requires(const V& fill, typename T::Builder& object) { fill(object); })
-      MapEntry(const BasicKey<true>& name, const V& given)
-      : MemberView{name, given} {}
+    requires(!requires(const V& fill, typename T::Builder& object) { fill(object); })
+  MapEntry(const BasicKey<true>& name, const V& given) : MemberView{name, given} {}
   MapEntry(const BasicKey<true>& name, const typed::Argument<Name, T>& given)
       : MemberView{name, given.value()} {}
   friend void emit_value(ValueSink& sink, const std::initializer_list<MapEntry>& entries) {
@@ -161,7 +160,7 @@ std::vector<C> built(std::initializer_list<Designators> lists, typed::Location w
 
 /// A C++ type that may stand for "not set".
 template <class V>
-concept MayBeAbsent = std::same_as<V, std::nullopt_t> ||(OptionalLike<V> && !EmitsValue<V>);
+concept MayBeAbsent = std::same_as<V, std::nullopt_t> || (OptionalLike<V> && !EmitsValue<V>);
 
 /// Returns the `for` expression that does for a nested attribute of type `T` what `dynamic` does
 /// for blocks.
@@ -248,9 +247,8 @@ class Argument : public detail::PendingArgument {
   }
   /// Takes `first`, `second` and `more` in inner braces, if one of them could be a whole `T`.
   template <class A, class B, class... More>
-  requires(is_inner && !std::same_as<B, Location>)
-      Argument(const A& first, const B& second, const More&... more)
-      : PendingArgument(Name, {}) {
+    requires(is_inner && !std::same_as<B, Location>)
+  Argument(const A& first, const B& second, const More&... more) : PendingArgument(Name, {}) {
     take(std::initializer_list<detail::ListElement<Name, T, false>>{first, second, more...});
   }
   /// Handles `{}`, which is also how C++ initializes an omitted member of a `Required` struct.
@@ -266,8 +264,8 @@ class Argument : public detail::PendingArgument {
   /// @cond
   // Only braces make the compiler consider an explicit constructor, and test its constraint.
   template <class V>
-  requires(is_inner&& detail::fits_type<V, T>() &&
-           detail::BracedElement<V>::value) explicit Argument(const V& value);
+    requires(is_inner && detail::fits_type<V, T>() && detail::BracedElement<V>::value)
+  explicit Argument(const V& value);
   TFPP_STRAY_BRACES(Argument, T, PendingArgument(Name, {}));
   TFPP_NAMED_REMEDY(TFPP_NOT_IN_BRACES)
   Argument(...) TFPP_REFUSED_BY(PendingArgument(Name, {}), Failure());

@@ -123,13 +123,15 @@ class ObjectBlock : public ReferableBlock<Derived, Untyped, R> {
                Derived& lifecycle(std::initializer_list<MemberView>));
   /// @endcond
   /// Adds the connection settings for all provisioners; see `Resource::connection`.
-  Derived& connection(
-      const Connection& settings) & TFPP_LIFETIMEBOUND requires std::same_as<Untyped, Resource> {
+  Derived& connection(const Connection& settings) & TFPP_LIFETIMEBOUND
+    requires std::same_as<Untyped, Resource>
+  {
     return this->derived(Untyped::connection(settings));
   }
   /// Adds a provisioner, which runs after those added earlier; see `Resource::provisioner`.
-  Derived& provisioner(
-      const Provisioner& step) & TFPP_LIFETIMEBOUND requires std::same_as<Untyped, Resource> {
+  Derived& provisioner(const Provisioner& step) & TFPP_LIFETIMEBOUND
+    requires std::same_as<Untyped, Resource>
+  {
     return this->derived(Untyped::provisioner(step));
   }
 

@@ -107,8 +107,9 @@ class Blocks : public detail::PendingBlocks {
   /// @cond
   TFPP_STRAY_BRACES(Blocks, Object<C>, PendingBlocks(Name, Flags, {}));
   TFPP_NAMED_REMEDY(TFPP_NOT_IN_BRACES)
-  Blocks(...) requires((Flags & overloaded) == 0)
-      TFPP_REFUSED_BY(PendingBlocks(Name, Flags, {}), Failure());
+  Blocks(...)
+    requires((Flags & overloaded) == 0)
+  TFPP_REFUSED_BY(PendingBlocks(Name, Flags, {}), Failure());
   /// @endcond
   // NOLINTEND(google-explicit-constructor)
 

@@ -79,9 +79,7 @@ void require_all(const Object& filled, std::string_view names, std::string_view 
 
 /// Unlike `std::invocable`, this adds few lines to an error inside the function.
 template <class F, class C>
-concept Fills = requires(const F& fill, C& nested) {
-  fill(nested);
-};
+concept Fills = requires(const F& fill, C& nested) { fill(nested); };
 
 /// Returns a nested class that `fill` has filled. The compiler cannot see which setters a function
 /// calls, so this checks the required arguments at run time.

@@ -173,13 +173,9 @@ namespace detail {
 class TypedObject;
 
 template <class T>
-concept CollectionType = requires {
-  typename T::Element;
-};
+concept CollectionType = requires { typename T::Element; };
 template <class T>
-concept BuiltType = requires {
-  typename T::Builder;
-};
+concept BuiltType = requires { typename T::Builder; };
 /// A list, set or map of objects that have a generated class.
 template <class T>
 concept BuiltCollection = CollectionType<T> && BuiltType<typename T::Element>;

@@ -70,8 +70,8 @@ struct ComparedReader {
 };
 struct ComparedScalar {
   template <class T>
-  requires std::is_arithmetic_v<T> || AlwaysText<T> ComparedScalar(
-      const T& /*value*/) {  // NOLINT(google-explicit-constructor)
+    requires std::is_arithmetic_v<T> || AlwaysText<T>
+  ComparedScalar(const T& /*value*/) {  // NOLINT(google-explicit-constructor)
     static_assert(is_value<T>,
                   "convert the value before you compare it: call as_int(), as_double(), as_bool() "
                   "or as_string()");

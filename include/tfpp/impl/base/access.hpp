@@ -4,11 +4,11 @@
 #include <tfpp/impl/base/compiler.hpp>
 
 // NOLINTBEGIN(bugprone-macro-parentheses): a name takes none.
-#define TFPP_FORWARD(member)                                                        \
-  template <class T, class... A>                                                    \
-  TFPP_ACCESSOR static constexpr auto member(T&& object, A&&... arguments)          \
-      ->decltype(static_cast<T&&>(object).member(static_cast<A&&>(arguments)...)) { \
-    return static_cast<T&&>(object).member(static_cast<A&&>(arguments)...);         \
+#define TFPP_FORWARD(member)                                                         \
+  template <class T, class... A>                                                     \
+  TFPP_ACCESSOR static constexpr auto member(T&& object, A&&... arguments)           \
+      -> decltype(static_cast<T&&>(object).member(static_cast<A&&>(arguments)...)) { \
+    return static_cast<T&&>(object).member(static_cast<A&&>(arguments)...);          \
   }
 // NOLINTEND(bugprone-macro-parentheses)
 

@@ -16,7 +16,8 @@ class FunctionRef<Result(Arguments...)> {
  public:
   // NOLINTBEGIN(google-explicit-constructor,bugprone-forwarding-reference-overload)
   template <class F>
-  FunctionRef(F&& function) noexcept requires(!std::same_as<std::remove_cvref_t<F>, FunctionRef>)
+  FunctionRef(F&& function) noexcept
+    requires(!std::same_as<std::remove_cvref_t<F>, FunctionRef>)
       : function_(&function), call_(&call<std::remove_reference_t<F>>) {}
   // NOLINTEND(google-explicit-constructor,bugprone-forwarding-reference-overload)
 

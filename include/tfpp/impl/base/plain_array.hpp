@@ -53,11 +53,9 @@ class PlainArray {
     return *this;
   }
   constexpr ~PlainArray() {
-    if
-      consteval {
-        delete[] data_;  // NOLINT(cppcoreguidelines-owning-memory)
-      }
-    else {
+    if consteval {
+      delete[] data_;  // NOLINT(cppcoreguidelines-owning-memory)
+    } else {
       if (data_ != nullptr) std::free(static_cast<void*>(data_));
     }
   }
@@ -98,11 +96,9 @@ class PlainArray {
   constexpr void append(const T* items, std::size_t count) {
     if (count == 0) return;
     if (size_ + count > capacity_) grow(size_ + count);
-    if
-      consteval {
-        for (std::size_t i = 0; i != count; ++i) data_[size_ + i] = items[i];
-      }
-    else {
+    if consteval {
+      for (std::size_t i = 0; i != count; ++i) data_[size_ + i] = items[i];
+    } else {
       std::memcpy(static_cast<void*>(data_ + size_), items, count * sizeof(T));
     }
     size_ += count;
@@ -111,15 +107,13 @@ class PlainArray {
  private:
   /// Doubles the capacity, or raises it to `least`.
   TFPP_RARE_STEP constexpr void grow(std::size_t least) {
-    if
-      consteval {
-        capacity_ = capacity_ * 2 + least;
-        T* data = new T[capacity_]{};  // NOLINT(cppcoreguidelines-owning-memory)
-        for (std::size_t i = 0; i != size_; ++i) data[i] = data_[i];
-        delete[] data_;  // NOLINT(cppcoreguidelines-owning-memory)
-        data_ = data;
-      }
-    else {
+    if consteval {
+      capacity_ = capacity_ * 2 + least;
+      T* data = new T[capacity_]{};  // NOLINT(cppcoreguidelines-owning-memory)
+      for (std::size_t i = 0; i != size_; ++i) data[i] = data_[i];
+      delete[] data_;  // NOLINT(cppcoreguidelines-owning-memory)
+      data_ = data;
+    } else {
       data_ = static_cast<T*>(grown(static_cast<void*>(data_), capacity_, least, sizeof(T)));
     }
   }

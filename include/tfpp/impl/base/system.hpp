@@ -243,13 +243,13 @@ inline std::string environment_variable(const char* name) {
 }
 
 inline bool is_link(const std::string& path) {
-  struct stat status {};
+  struct stat status{};
   return ::lstat(path.c_str(), &status) == 0 && S_ISLNK(status.st_mode);
 }
 
 /// Follows symbolic links. Sets `errno` if the result is `missing`.
 inline FileType type_of(const std::string& path) {
-  struct stat status {};
+  struct stat status{};
   if (::stat(path.c_str(), &status) != 0) return FileType::missing;
   if (S_ISDIR(status.st_mode)) return FileType::directory;
   return S_ISREG(status.st_mode) ? FileType::regular : FileType::other;
@@ -272,18 +272,18 @@ inline std::ptrdiff_t write_some(int file, const char* from, std::size_t size) {
 }
 inline bool rewind(int file) { return ::lseek(file, 0, SEEK_SET) == 0; }
 inline std::int64_t size_of(int file) {
-  struct stat status {};
+  struct stat status{};
   return ::fstat(file, &status) == 0 ? status.st_size : -1;
 }
 inline bool close(int file) { return ::close(file) == 0; }
 
 inline Access access_of(const std::string& path) {
-  struct stat status {};
+  struct stat status{};
   if (::stat(path.c_str(), &status) != 0) return {};
   return {true, status.st_mode & 07777U, status.st_uid, status.st_gid, status.st_nlink > 1};
 }
 inline bool set_owner(int file, const Access& access) {
-  struct stat status {};
+  struct stat status{};
   // Some file systems refuse even a call that changes nothing.
   return (::fstat(file, &status) == 0 && status.st_uid == access.owner &&
           status.st_gid == access.group) ||

@@ -10,9 +10,7 @@ namespace tfpp::detail {
 
 /// Matches output streams without requiring <iosfwd>.
 template <class Stream>
-concept TextStream = requires(Stream& stream, const char* data) {
-  stream.write(data, 1);
-};
+concept TextStream = requires(Stream& stream, const char* data) { stream.write(data, 1); };
 
 template <TextStream Stream>
 Stream& write_text(Stream& stream, std::string_view text) {

@@ -68,9 +68,8 @@ class ModuleCheck {
     const TextRole role =
         is_backend_template(position) ? TextRole::template_text : role_at(position);
     if (role == TextRole::data || is_literal_for_target(position)) return;
-    with_syntax_as(position.value, role, [&](const SyntaxTree& tree) {
-      check_expression({position, role, tree});
-    });
+    with_syntax_as(position.value, role,
+                   [&](const SyntaxTree& tree) { check_expression({position, role, tree}); });
   }
 
   /// Only OpenTofu evaluates the strings in a backend's settings.

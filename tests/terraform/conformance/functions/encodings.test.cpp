@@ -56,7 +56,7 @@ std::string charset_name(Random& random) {
 std::string text_to_encode(Random& random) {
   static constexpr std::string_view pieces[] = {"a",  "Hello ", "\\~", "\n",     "é",
                                                 "ß",  "€",      "Ж",   "α",      "日本",
-                                                "あ", "한",     "😀",   "\u0085", "\ufeff"};
+                                                "あ", "한",     "😀",  "\u0085", "\ufeff"};
   return disturbed(random, {native_string(random_pieces(random, pieces, 2)), charset_name(random)});
 }
 

@@ -83,7 +83,7 @@ std::string some_of(Random& random, const Pieces& pieces, int most) {
 }
 
 std::string some_subject(Random& random) {
-  constexpr std::string_view pieces[] = {"a", "a",  "aa", "ab", "b", "A", "K", "1",   "-", ".",
+  constexpr std::string_view pieces[] = {"a", "a",  "aa", "ab", "b", "A", "K",  "1",   "-", ".",
                                          " ", "\n", "é",  "É",  "λ", "/", "😀", "(a|", "{"};
   return some_of(random, pieces, 9);
 }

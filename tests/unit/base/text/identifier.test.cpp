@@ -59,8 +59,8 @@ BOOST_AUTO_TEST_CASE(recognizes_identifiers_in_other_scripts) {
   check_all(identifier, true,
             {"é", "ñandú", "日本語", "имя", "a٣", "e\u0301", "ⅷ", "℘", "\U00010400"});
   check_all(identifier, false,
-            {"٣a",             // starts with a digit
-             "\u0301a",        // starts with a combining mark
+            {"٣a",              // starts with a digit
+             "\u0301a",         // starts with a combining mark
              "a\u200d", "a😀",  // a joiner, an emoji
              "a\u00a0", "\ufeffa", "a\u2028", "a·b€"});
 }

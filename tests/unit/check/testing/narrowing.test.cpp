@@ -82,9 +82,8 @@ BOOST_AUTO_TEST_CASE(only_the_selected_owners_need_a_partner) {
     return result_of(each_has(plan, creates("terraform_data").where(is_http()),
                               creates("x_listener"), {"group"}));
   };
-  const Mocks ids = Mocks().resource("terraform_data", [](const MockedInstance& it) {
-    return Object{{"id", it.address}};
-  });
+  const Mocks ids = Mocks().resource(
+      "terraform_data", [](const MockedInstance& it) { return Object{{"id", it.address}}; });
   BOOST_TEST(verdict("{}", ids) == "passes");
   BOOST_TEST(verdict(R"({ kind = "http" })", ids) == "fails");
   BOOST_TEST(verdict("{ kind = var.v }", ids) == "cannot tell");

@@ -38,16 +38,10 @@ BOOST_AUTO_TEST_CASE(an_unknown_type_accepts_up_to_four_labels) {
              R"({"locals":[{"x":1},{"y":1}],)" + text + '}');
   BOOST_TEST(written(Resource("t", "a").block(block)) ==
              R"({"resource":{"t":{"a":{)" + text + "}}}}");
-  BOOST_TEST(rejects(
-      [] {
-        return Block("gizmo", {"a", "b", "c", "d", "e"});
-      },
-      {"gizmo", this_file(), "labels"}));
-  BOOST_TEST(rejects(
-      [] {
-        return Body().block("gizmo", {"a", "b", "c", "d", "e"}, {});
-      },
-      {"gizmo", "labels"}));
+  BOOST_TEST(rejects([] { return Block("gizmo", {"a", "b", "c", "d", "e"}); },
+                     {"gizmo", this_file(), "labels"}));
+  BOOST_TEST(rejects([] { return Body().block("gizmo", {"a", "b", "c", "d", "e"}, {}); },
+                     {"gizmo", "labels"}));
 }
 
 // Names whose hash bits collide must still be distinguished.
@@ -74,16 +68,11 @@ BOOST_AUTO_TEST_CASE(recognizes_action_blocks) {
                         .block("config", {{"payload", var("p")}})),
               Block("action", {"aws_lambda_invoke", "cool"}, Body())) ==
       R"({"action":{"aws_lambda_invoke":{"warm":{"count":1,"provider":"aws.west","config":{"payload":"${var.p}"}},"cool":{}}}})");
-  BOOST_TEST(rejects(
-      [] {
-        return Block("action", {"a", "b"}, Body().set("payload", 1));
-      },
-      {"action \"a\" \"b\"", this_file(), "payload"}));
-  BOOST_TEST(rejects(
-      [] {
-        return written(Block("action", {"a", "b"}), Block("action", {"a", "b"}));
-      },
-      {"action \"a\" \"b\""}));
+  BOOST_TEST(rejects([] { return Block("action", {"a", "b"}, Body().set("payload", 1)); },
+                     {"action \"a\" \"b\"", this_file(), "payload"}));
+  BOOST_TEST(
+      rejects([] { return written(Block("action", {"a", "b"}), Block("action", {"a", "b"})); },
+              {"action \"a\" \"b\""}));
 }
 
 BOOST_AUTO_TEST_CASE(a_known_type_equals_its_typed_class) {
@@ -125,9 +114,7 @@ BOOST_AUTO_TEST_CASE(a_known_type_is_validated_like_its_typed_class) {
   BOOST_TEST(rejects([] { return Block("variable", {"v"}, Body().set("default", var("x"))); },
                      {"variable \"v\"", this_file(), "default", "literally"}));
   BOOST_TEST(rejects(
-      [] {
-        return Block("variable", {"v"}, Body().set("default", {{"k", List{var("x")}}}));
-      },
+      [] { return Block("variable", {"v"}, Body().set("default", {{"k", List{var("x")}}})); },
       {"variable \"v\"", this_file(), "default", "literally"}));
   BOOST_TEST(rejects([] { return Block("output", {"o"}, Body().set("description", var("x"))); },
                      {"output \"o\"", this_file(), "description"}));
@@ -142,9 +129,7 @@ BOOST_AUTO_TEST_CASE(a_known_type_is_validated_like_its_typed_class) {
       },
       {"resource \"t\" \"a\"", this_file(), "nope"}));
   BOOST_TEST(rejects(
-      [] {
-        return Block("terraform", {}, Body().block("required_providers", {{"a_b", "1"}}));
-      },
+      [] { return Block("terraform", {}, Body().block("required_providers", {{"a_b", "1"}})); },
       {"terraform", this_file(), "a_b", "local name"}));
 }
 
@@ -159,11 +144,8 @@ BOOST_AUTO_TEST_CASE(a_known_type_rejects_repeated_and_conflicting_items) {
         return Block("resource", {"t", "a"}, Body().block("lifecycle", {}).block("lifecycle", {}));
       },
       {"resource \"t\" \"a\"", this_file(), "lifecycle"}));
-  BOOST_TEST(rejects(
-      [] {
-        return Block("resource", {"t", "a"}, Body().block("count", {}));
-      },
-      {"resource \"t\" \"a\"", this_file(), "count"}));
+  BOOST_TEST(rejects([] { return Block("resource", {"t", "a"}, Body().block("count", {})); },
+                     {"resource \"t\" \"a\"", this_file(), "count"}));
   BOOST_TEST(rejects(
       [] {
         return Block("resource", {"t", "a"}, Body().block("connection", {}))

@@ -84,16 +84,10 @@ BOOST_AUTO_TEST_CASE(has_provisioners_and_a_connection) {
 }
 
 BOOST_AUTO_TEST_CASE(rejects_other_settings_of_a_lifecycle) {
-  BOOST_TEST(rejects(
-      [] {
-        return Removed("a.b").block("lifecycle", {{"prevent_destroy", true}});
-      },
-      {"removed", this_file(), "lifecycle", "prevent_destroy"}));
-  BOOST_TEST(rejects(
-      [] {
-        return Removed("a.b").block("lifecycle", {{"destroy", nullptr}});
-      },
-      {"removed", "lifecycle", "true or false"}));
+  BOOST_TEST(rejects([] { return Removed("a.b").block("lifecycle", {{"prevent_destroy", true}}); },
+                     {"removed", this_file(), "lifecycle", "prevent_destroy"}));
+  BOOST_TEST(rejects([] { return Removed("a.b").block("lifecycle", {{"destroy", nullptr}}); },
+                     {"removed", "lifecycle", "true or false"}));
   BOOST_TEST(rejects([] { return Removed("${a.b}"); }, {"removed", "from", "reference"}));
 }
 
@@ -144,16 +138,10 @@ BOOST_AUTO_TEST_CASE(allows_the_same_address_with_for_each) {
 }
 
 BOOST_AUTO_TEST_CASE(accepts_either_an_id_or_an_identity) {
-  BOOST_TEST(rejects(
-      [] {
-        return Import(web).id("x").identity({{"a", 1}});
-      },
-      {"import", this_file(), "identity", "id"}));
-  BOOST_TEST(rejects(
-      [] {
-        return Import(web).identity({{"a", 1}}).id("x");
-      },
-      {"import", this_file(), "id", "identity"}));
+  BOOST_TEST(rejects([] { return Import(web).id("x").identity({{"a", 1}}); },
+                     {"import", this_file(), "identity", "id"}));
+  BOOST_TEST(rejects([] { return Import(web).identity({{"a", 1}}).id("x"); },
+                     {"import", this_file(), "id", "identity"}));
 }
 
 BOOST_AUTO_TEST_CASE(rejects_markers_in_the_address) {

@@ -164,11 +164,8 @@ BOOST_AUTO_TEST_CASE(rejects_anything_but_whole_objects) {
   check_rejected(List{"aws_instance.web", "not a reference"}, "not a reference");
   BOOST_TEST(rejects([&] { return dependent.depends_on(1); }, {"depends_on"}));
   BOOST_TEST(rejects([&] { return dependent.depends_on(nullptr); }, {"depends_on"}));
-  BOOST_TEST(rejects(
-      [&] {
-        return dependent.depends_on(Value{{"k", "aws_instance.web"}});
-      },
-      {"depends_on"}));
+  BOOST_TEST(rejects([&] { return dependent.depends_on(Value{{"k", "aws_instance.web"}}); },
+                     {"depends_on"}));
   BOOST_TEST((dependent == Resource("t", "a")));
 }
 

@@ -48,17 +48,12 @@ BOOST_AUTO_TEST_CASE(rejects_invalid_provider_mappings) {
   check_rejected({{"//", "comment"}});
   check_rejected(List{"aws"});
   check_rejected(nullptr);
-  BOOST_TEST(rejects(
-      [&] {
-        return Module("m").providers({{"no name", west}});
-      },
-      {"module \"m\"", "no name"}));
+  BOOST_TEST(rejects([&] { return Module("m").providers({{"no name", west}}); },
+                     {"module \"m\"", "no name"}));
   // Terraform rejects duplicate addresses.
-  BOOST_TEST(rejects(
-      [&] {
-        return Module("m").providers({{"aws", west}, {"aws", Provider("aws")}});
-      },
-      {"module \"m\"", "providers", "aws", "twice"}));
+  BOOST_TEST(
+      rejects([&] { return Module("m").providers({{"aws", west}, {"aws", Provider("aws")}}); },
+              {"module \"m\"", "providers", "aws", "twice"}));
 }
 
 BOOST_AUTO_TEST_CASE(has_a_source_whose_reading_depends_on_the_version) {

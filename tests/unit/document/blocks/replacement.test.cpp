@@ -58,9 +58,8 @@ BOOST_AUTO_TEST_CASE(a_setter_replaces_the_elements_of_a_loaded_block) {
                    Terraform().required_provider("aws", {.source = "a/aws", .version = "1"}),
                    built_in::Data("a").input(List{1})))
           .value();
-  BOOST_CHECK_NO_THROW(loaded.edit<Module>("module.m", [&](Module& m) {
-    m.providers({{"google", west}});
-  }));
+  BOOST_CHECK_NO_THROW(
+      loaded.edit<Module>("module.m", [&](Module& m) { m.providers({{"google", west}}); }));
   BOOST_CHECK_NO_THROW(loaded.edit<Terraform>(
       "terraform", [](Terraform& t) { t.required_provider("aws", {.source = "b/aws"}); }));
   BOOST_CHECK_NO_THROW(

@@ -111,11 +111,8 @@ BOOST_AUTO_TEST_CASE(a_namespace_may_have_underscores_but_a_type_may_not) {
 
 BOOST_AUTO_TEST_CASE(validates_the_members_of_a_requirement) {
   const auto check_rejected = [](const ValueView& entry, std::string_view named) {
-    BOOST_TEST(rejects(
-        [&] {
-          return Terraform().block("required_providers", {{"aws", entry}});
-        },
-        {"terraform", "required_providers", named}));
+    BOOST_TEST(rejects([&] { return Terraform().block("required_providers", {{"aws", entry}}); },
+                       {"terraform", "required_providers", named}));
   };
   check_rejected({{"sorce", "x"}}, "sorce");
   check_rejected({{"//", "comment"}}, "//");
@@ -178,11 +175,8 @@ BOOST_AUTO_TEST_CASE(writes_a_cloud_block) {
           Cloud().comment("why").organization("o").hostname("h").token("t").workspaces(
               {{"name", "n"}}))) ==
       R"({"cloud":{"//":"why","organization":"o","hostname":"h","token":"t","workspaces":{"name":"n"}}})");
-  BOOST_TEST(rejects(
-      [] {
-        return Cloud().workspaces({{"nmae", "n"}});
-      },
-      {"cloud", this_file(), "nmae", "did you mean \"name\"?"}));
+  BOOST_TEST(rejects([] { return Cloud().workspaces({{"nmae", "n"}}); },
+                     {"cloud", this_file(), "nmae", "did you mean \"name\"?"}));
 }
 
 BOOST_AUTO_TEST_CASE(allows_only_one_backend_or_cloud_block) {
@@ -193,11 +187,8 @@ BOOST_AUTO_TEST_CASE(allows_only_one_backend_or_cloud_block) {
   BOOST_TEST(
       rejects([] { return written(Terraform().cloud(Cloud()), Terraform().backend("s3", {})); },
               {"backend", this_file(), this_file()}));
-  BOOST_TEST(rejects(
-      [] {
-        return Cloud().workspaces({{"name", "n"}, {"tags", List{"t"}}});
-      },
-      {"cloud", this_file(), "tags"}));
+  BOOST_TEST(rejects([] { return Cloud().workspaces({{"name", "n"}, {"tags", List{"t"}}}); },
+                     {"cloud", this_file(), "tags"}));
   const Terraform one = Terraform().backend("s3", {});
   const Terraform two = Terraform().backend("gcs", {});
   BOOST_TEST(rejects([&] { return written(one, two); }, {"backend", line_of(one), line_of(two)}));

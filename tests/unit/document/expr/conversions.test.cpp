@@ -133,11 +133,8 @@ BOOST_AUTO_TEST_CASE(a_repeated_key_throws_wherever_an_object_is_made) {
   std::multimap<int, int> many{{500, 0}};
   for (int i = 0; i < 1000; ++i) many.emplace(i, i);
   check(many);
-  BOOST_TEST(rejects(
-      [] {
-        return types::optional(types::any, {{"a", 1}, {"a", 2}});
-      },
-      {"appears twice"}));
+  BOOST_TEST(
+      rejects([] { return types::optional(types::any, {{"a", 1}, {"a", 2}}); }, {"appears twice"}));
   gives({{"a", {{"a", 1}}}, {"a", std::nullopt}, {expr("a"), {{"a", 2}}}},
         "{ a = { a = 1 }, (a) = { a = 2 } }");
   gives(Object(raw({{"a", 1}})).set("a", 2), "{ a = 2 }");

@@ -103,11 +103,8 @@ BOOST_AUTO_TEST_CASE(directives_are_parts_of_templates) {
 BOOST_AUTO_TEST_CASE(rejects_values_that_do_not_convert_to_strings) {
   BOOST_CHECK_THROW(static_cast<void>(template_if(c, nullptr)), Error);
   BOOST_CHECK_THROW(static_cast<void>(template_if(c, "a", List{1})), Error);
-  BOOST_CHECK_THROW(static_cast<void>(template_for(xs,
-                                                   [](Expr v) {
-                                                     return Value(Object{{"a", v}});
-                                                   })),
-                    Error);
+  BOOST_CHECK_THROW(
+      static_cast<void>(template_for(xs, [](Expr v) { return Value(Object{{"a", v}}); })), Error);
   BOOST_CHECK_THROW(static_cast<void>(template_if(c, "\xFF")), Error);
 }
 

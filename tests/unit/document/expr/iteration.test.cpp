@@ -156,12 +156,10 @@ BOOST_AUTO_TEST_CASE(sibling_loops_reuse_the_same_names) {
 
 BOOST_AUTO_TEST_CASE(a_loop_from_outside_does_not_hide_the_variable) {
   const Expr ids = for_list(var("ys"), [](Expr v) { return v.attr("id"); });
-  BOOST_TEST(text(for_list(xs, [&](Expr v) {
-               return List{v, ids};
-             })) == "[for v2 in var.xs : [v2, [for v in var.ys : v.id]]]");
-  BOOST_TEST(text(for_list(xs, [](Expr v) {
-               return List{v, expr("[for v2 in a : v]")};
-             })) == "[for v3 in var.xs : [v3, [for v2 in a : v]]]");
+  BOOST_TEST(text(for_list(xs, [&](Expr v) { return List{v, ids}; })) ==
+             "[for v2 in var.xs : [v2, [for v in var.ys : v.id]]]");
+  BOOST_TEST(text(for_list(xs, [](Expr v) { return List{v, expr("[for v2 in a : v]")}; })) ==
+             "[for v3 in var.xs : [v3, [for v2 in a : v]]]");
 }
 
 BOOST_AUTO_TEST_CASE(references_from_outside_are_not_captured) {

@@ -130,24 +130,12 @@ const Binary binaries[] = {TFPP_TEST_BINARY(||), TFPP_TEST_BINARY(&&), TFPP_TEST
 
 using Unary = Tree (*)(const Tree&);
 const Unary unaries[] = {
-    [](const Tree& a) {
-      return Tree{-a.expr, "(-" + a.meaning + ')'};
-    },
-    [](const Tree& a) {
-      return Tree{!a.expr, "(!" + a.meaning + ')'};
-    },
-    [](const Tree& a) {
-      return Tree{a.expr.attr("f"), '(' + a.meaning + ".f)"};
-    },
-    [](const Tree& a) {
-      return Tree{a.expr.splat(), '(' + a.meaning + "[*])"};
-    },
-    [](const Tree& a) {
-      return Tree{a.expr[0], '(' + a.meaning + "[0])"};
-    },
-    [](const Tree& a) {
-      return Tree{name("x")[a.expr], "(x[" + a.meaning + "])"};
-    },
+    [](const Tree& a) { return Tree{-a.expr, "(-" + a.meaning + ')'}; },
+    [](const Tree& a) { return Tree{!a.expr, "(!" + a.meaning + ')'}; },
+    [](const Tree& a) { return Tree{a.expr.attr("f"), '(' + a.meaning + ".f)"}; },
+    [](const Tree& a) { return Tree{a.expr.splat(), '(' + a.meaning + "[*])"}; },
+    [](const Tree& a) { return Tree{a.expr[0], '(' + a.meaning + "[0])"}; },
+    [](const Tree& a) { return Tree{name("x")[a.expr], "(x[" + a.meaning + "])"}; },
 };
 
 Tree conditional(const Tree& a, const Tree& b, const Tree& c) {

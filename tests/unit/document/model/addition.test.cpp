@@ -95,20 +95,15 @@ BOOST_AUTO_TEST_CASE(every_setter_of_an_added_block_throws) {
   const Document document = Document().add(db);
   BOOST_TEST(says(refusal_of([&] { db.set("a", 1); }),
                   {"aws_instance", "web", "addition.test.cpp:", "edit", "auto copy = block;"}));
-  expect_refused({[&] {
-                    db.set_arguments(Object{{"a", 1}});
-                  },
-                  [&] { db.block("b", {}); }, [&] { db.block("b", Object()); },
-                  [&] { db.block_in_list("b", {}); }, [&] { db.erase("tags"); },
-                  [&] { db.set_in("tags.b", 1); },
-                  [&] {
-                    db.merge("tags", {{"b", 1}});
-                  },
-                  [&] { db.erase_blocks("disk"); }, [&] { db.edit_blocks("disk", [](Body&) {}); },
-                  [&] { db.erase_comments(); }, [&] { db.comment_value(1); },
-                  [&] { db.comment_above("a", "tags"); }, [&] { db.comment_here("a"); },
-                  [&] { db.depends_on(var("a")); }, [&] { db.lifecycle(Lifecycle()); },
-                  [&] { db.count(1); }, [&] { db.provisioner(Provisioner("local-exec")); }});
+  expect_refused({[&] { db.set_arguments(Object{{"a", 1}}); }, [&] { db.block("b", {}); },
+                  [&] { db.block("b", Object()); }, [&] { db.block_in_list("b", {}); },
+                  [&] { db.erase("tags"); }, [&] { db.set_in("tags.b", 1); },
+                  [&] { db.merge("tags", {{"b", 1}}); }, [&] { db.erase_blocks("disk"); },
+                  [&] { db.edit_blocks("disk", [](Body&) {}); }, [&] { db.erase_comments(); },
+                  [&] { db.comment_value(1); }, [&] { db.comment_above("a", "tags"); },
+                  [&] { db.comment_here("a"); }, [&] { db.depends_on(var("a")); },
+                  [&] { db.lifecycle(Lifecycle()); }, [&] { db.count(1); },
+                  [&] { db.provisioner(Provisioner("local-exec")); }});
   BOOST_TEST((Document().add(db) == document));
 }
 

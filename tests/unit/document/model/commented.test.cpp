@@ -289,9 +289,8 @@ BOOST_AUTO_TEST_CASE(a_loaded_file_gets_new_comments_and_keeps_its_own) {
            "    1, # one\n  ]\n\n  z   =   1\n}\n";
   };
   Document doc = native(file(""));
-  doc.edit<Resource>("t.a", [](Resource& block) {
-    block.set("l", List{comment_after(0, "zero"), 1});
-  });
+  doc.edit<Resource>("t.a",
+                     [](Resource& block) { block.set("l", List{comment_after(0, "zero"), 1}); });
   BOOST_TEST(to_hcl(doc, {.layout = Layout::as_loaded}) == file("    0, # zero\n"));
 }
 

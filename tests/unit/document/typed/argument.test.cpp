@@ -153,11 +153,8 @@ BOOST_AUTO_TEST_CASE(braces_hold_the_elements_of_a_list_or_set) {
 }
 
 BOOST_AUTO_TEST_CASE(an_invalid_element_names_the_argument) {
-  BOOST_TEST(rejects(
-      [] {
-        return server().zones({1, std::numeric_limits<double>::infinity()});
-      },
-      {"zones (argument.test.cpp:"}));
+  BOOST_TEST(rejects([] { return server().zones({1, std::numeric_limits<double>::infinity()}); },
+                     {"zones (argument.test.cpp:"}));
 }
 
 BOOST_AUTO_TEST_CASE(braces_nest_as_the_type_does) {
@@ -202,9 +199,8 @@ BOOST_AUTO_TEST_CASE(the_forms_that_errors_advise_for_objects_compile) {
              R"("storage":{"tier":"t","zone":"z"})");
   BOOST_TEST(options_of(net().storage([](auto& it) { it.tier("t").zone("z").kind("k"); })) ==
              options_of(net().storage(Network::Storage({.tier = "t", .zone = "z"}).kind("k"))));
-  BOOST_TEST(options_of(net().tuning([](auto& it) {
-               it.labels({{"a", "b"}}).mtu(1);
-             })) == options_of(net().tuning(Network::Tuning().labels({{"a", "b"}}).mtu(1))));
+  BOOST_TEST(options_of(net().tuning([](auto& it) { it.labels({{"a", "b"}}).mtu(1); })) ==
+             options_of(net().tuning(Network::Tuning().labels({{"a", "b"}}).mtu(1))));
   BOOST_TEST(options_of(net().probes({[](auto& it) { it.path("/"); }, Network::Probes()})) ==
              R"("probes":[{"path":"/"},{}])");
   BOOST_TEST(options_of(net().subnets(

@@ -170,9 +170,8 @@ BOOST_AUTO_TEST_CASE(a_rule_added_inside_a_loaded_block_gets_the_form) {
   Document loaded = *load(to_json(built));
   for (Document* const doc : {&built, &loaded}) {
     doc->edit<Resource>("azurerm_linux_web_app.a", [](Resource& app) {
-      app.edit_blocks("site_config", [](Body& site) {
-        site.block("ip_restriction", {{"name", "a"}});
-      });
+      app.edit_blocks("site_config",
+                      [](Body& site) { site.block("ip_restriction", {{"name", "a"}}); });
     });
   }
   BOOST_TEST(has_form(to_json(loaded)));

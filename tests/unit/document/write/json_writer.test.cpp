@@ -92,7 +92,7 @@ BOOST_AUTO_TEST_CASE(escapes_special_characters_at_every_offset) {
   const std::pair<std::string, std::string> spellings[] = {
       {"\"", R"(\")"}, {"\\", R"(\\)"},        {"\n", R"(\n)"}, {"\x01", R"(\u0001)"},
       {"${", "$${"},   {"%{", "%%{"},          {"{", "{"},      {"é", "é"},
-      {"😀", "😀"},      {"\u06DD", R"(\u06dd)"}};
+      {"😀", "😀"},    {"\u06DD", R"(\u06dd)"}};
   for (std::size_t offset = 0; offset < 34; ++offset) {
     // The quote makes every string need escaping.
     const std::string start = '"' + std::string(offset, 'a');

@@ -173,9 +173,8 @@ BOOST_AUTO_TEST_CASE(text_that_a_program_puts_into_a_loaded_block_is_examined) {
   };
   BOOST_TEST(!is_written(edited([](Resource& block) { block.set_in("t.more", slip); })));
   BOOST_TEST(!is_written(edited([](Resource& block) { block.merge("t", {{"more", slip}}); })));
-  BOOST_TEST(!is_written(edited([](Resource& block) {
-    block.merge("e", {{"more", tmpl("${}", var("a"))}});
-  })));
+  BOOST_TEST(!is_written(
+      edited([](Resource& block) { block.merge("e", {{"more", tmpl("${}", var("a"))}}); })));
   BOOST_TEST(is_written(edited([](Resource& block) { block.merge("t", {{"more", 1}}); })));
 }
 
@@ -211,9 +210,7 @@ BOOST_AUTO_TEST_CASE(editing_keeps_apart_what_is_meant_and_what_is_not) {
         BOOST_TEST(merge(outer, doc).empty());
         return outer;
       },
-      [](const Document& doc) {
-        return render_template(doc, {{"env", "dev"}});
-      },
+      [](const Document& doc) { return render_template(doc, {{"env", "dev"}}); },
       [](const Document& doc) { return with_input(doc.at("t_r.a").get("input")); },
       [](const Document& doc) { return with_block(doc.at("t_r.a").copy<Resource>()); }};
   for (std::size_t i = 0; i != edits.size(); ++i) {
@@ -224,11 +221,7 @@ BOOST_AUTO_TEST_CASE(editing_keeps_apart_what_is_meant_and_what_is_not) {
       BOOST_TEST(is_written(edits[i](*load(to_json(meant)))), i << ": " << text);
       BOOST_TEST(is_written(edits[i](*load(to_hcl(meant), {.name = "main.tf"}))),
                  i << ": " << text);
-      BOOST_TEST(rejects(
-                     [&] {
-                       return to_json(edits[i](with_input({{"k", text}})));
-                     },
-                     {"as_is("}),
+      BOOST_TEST(rejects([&] { return to_json(edits[i](with_input({{"k", text}}))); }, {"as_is("}),
                  i << ": " << text);
     }
   }

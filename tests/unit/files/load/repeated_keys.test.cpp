@@ -62,11 +62,8 @@ BOOST_AUTO_TEST_CASE(edits_count_across_the_repetitions) {
     BOOST_TEST(
         gives([](Resource& a) { a.set_in("disk[1].on", true); }, R"([{"on": true}, {"on": true}])")
             .empty());
-    BOOST_TEST(gives(
-                   [](Resource& a) {
-                     a.block("disk", {{"on", 1}});
-                   },
-                   R"([{"on": true}, {"on": false}, {"on": 1}])")
+    BOOST_TEST(gives([](Resource& a) { a.block("disk", {{"on", 1}}); },
+                     R"([{"on": true}, {"on": false}, {"on": 1}])")
                    .empty());
     auto block = with_body(body).at("t_r.a").copy<Resource>();
     BOOST_CHECK_THROW(block.set_in("disk.on", true), Error);

@@ -100,14 +100,9 @@ std::vector<Edit> edits() {
          move_block(d, "output.o", to);
        }},
       {"scope", [](Document& d) { Scope(d, "s").add(Resource("aws_vpc", "b")); }},
-      {"fill_variables",
-       [](Document& d) {
-         fill_variables(d, {{"v", "b"}});
-       }},
+      {"fill_variables", [](Document& d) { fill_variables(d, {{"v", "b"}}); }},
       {"require_used_providers",
-       [](Document& d) {
-         require_used_providers(d, {{"aws", "hashicorp/aws", "~> 5.0"}});
-       }},
+       [](Document& d) { require_used_providers(d, {{"aws", "hashicorp/aws", "~> 5.0"}}); }},
   };
 }
 

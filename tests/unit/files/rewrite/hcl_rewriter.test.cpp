@@ -59,9 +59,7 @@ BOOST_AUTO_TEST_CASE(edits_lists_and_objects_by_element) {
 BOOST_AUTO_TEST_CASE(a_new_block_follows_the_style_of_the_file) {
   BOOST_TEST(
       edited("locals {\r\n\ta = 1\r\n}",
-             [](Document& doc) {
-               doc.add(Output("o").value({{"k", 1}}));
-             }) ==
+             [](Document& doc) { doc.add(Output("o").value({{"k", 1}})); }) ==
       "locals {\r\n\ta = 1\r\n}\r\n\r\noutput \"o\" {\r\n\tvalue = {\r\n\t\tk = 1\r\n\t}\r\n}\r\n");
 }
 

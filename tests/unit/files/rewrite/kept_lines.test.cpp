@@ -68,9 +68,8 @@ BOOST_AUTO_TEST_CASE(merge_adds_a_member_or_an_argument_to_a_call_of_several_lin
       ")";
   BOOST_TEST(edited(object, tag) ==
              file_with(with(object, "\"x\"\n", "\"x\"\n      Team   = \"shop\"\n")));
-  BOOST_TEST(edited(object, [](Locals& all) {
-               all.merge("a", {{"Name", "y"}});
-             }) == file_with(with(object, "\"x\"", "\"y\"")));
+  BOOST_TEST(edited(object, [](Locals& all) { all.merge("a", {{"Name", "y"}}); }) ==
+             file_with(with(object, "\"x\"", "\"y\"")));
   const std::string last = "merge(\n    { \"Name\" = \"x\" },\n    var.tags, # wins\n  )";
   BOOST_TEST(edited(last, tag) ==
              file_with(with(last, "wins\n", "wins\n    { Team = \"shop\" },\n")));

@@ -52,10 +52,7 @@ BOOST_AUTO_TEST_CASE(for_each_changes_nothing_if_an_edit_throws) {
   Document doc;
   doc.add(Resource("a_b", "good"), Resource("a_b", "bad").set("tags", 1));
   const std::string before = to_json(doc);
-  BOOST_CHECK_THROW(doc.for_each<Resource>("*",
-                                           [](Resource& r) {
-                                             r.merge("tags", {{"a", 1}});
-                                           }),
+  BOOST_CHECK_THROW(doc.for_each<Resource>("*", [](Resource& r) { r.merge("tags", {{"a", 1}}); }),
                     Error);
   BOOST_TEST(to_json(doc) == before);
 }

@@ -140,10 +140,7 @@ BOOST_AUTO_TEST_CASE(a_slip_in_a_later_layer_loses_nothing, *tfpp_test::needs_li
   using Services = std::map<std::string, std::optional<Service>>;
   const auto fails = [](const char* first, const char* second, const char* message) {
     return tfpp_test::rejects(
-        [&] {
-          return merged<Services>({{"1.yaml", first}, {"2.yaml", second}});
-        },
-        {message});
+        [&] { return merged<Services>({{"1.yaml", first}, {"2.yaml", second}}); }, {message});
   };
   const char* const batch = "batch: {port: 1, zones: [1]}";
   BOOST_TEST(fails(batch, "bacth: null",
@@ -167,46 +164,35 @@ BOOST_AUTO_TEST_CASE(a_hyphen_fills_a_member_in_any_layer_but_stays_in_a_map) {
               queue.retry_policy.max_delay == 9));
   BOOST_TEST((queue.sizes == std::map<std::string, int>{{"a-b", 1}, {"a_b", 2}}));
   BOOST_TEST(tfpp_test::rejects(
-      [] {
-        return merged<Retry>({{"1.json", "{\"max_delay\": 1,\n\"max-delay\": 2}"}});
-      },
+      [] { return merged<Retry>({{"1.json", "{\"max_delay\": 1,\n\"max-delay\": 2}"}}); },
       {"1.json:2: max-delay: line 1 sets this too"}));
 }
 
 BOOST_AUTO_TEST_CASE(required_members_makes_all_others_optional) {
   const auto queue = merged<Queue>({{"1.json", R"({"name": "a"})"}});
   BOOST_TEST((!queue.fifo && queue.error_threshold == 0 && queue.retry_policy.count == 1));
-  BOOST_TEST(tfpp_test::rejects(
-      [] {
-        return merged<Queue>({{"1.json", "{}"}});
-      },
-      {"the required attribute \"name\" is missing"}));
+  BOOST_TEST(tfpp_test::rejects([] { return merged<Queue>({{"1.json", "{}"}}); },
+                                {"the required attribute \"name\" is missing"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_class_of_the_program_reads_itself_and_its_error_has_the_line) {
   BOOST_TEST(merged<Network>({{"1.json", R"({"range": "10.0.0.0/8"})"}}).range.bits == 8);
-  BOOST_TEST(tfpp_test::rejects(
-      [] {
-        return merged<Network>({{"1.json", "{\n\"range\": \"10\"}"}});
-      },
-      {"1.json:2: range: expected a prefix length"}));
+  BOOST_TEST(
+      tfpp_test::rejects([] { return merged<Network>({{"1.json", "{\n\"range\": \"10\"}"}}); },
+                         {"1.json:2: range: expected a prefix length"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_class_of_the_program_follows_the_rules_of_the_file) {
   BOOST_TEST(merged<std::vector<Listener>>({{"1.csv", "port\n8080\n"}}).at(0).port.number == 8080);
   BOOST_TEST(merged<Listener>({{"1.json", R"({"port": {"max-delay": 9}})"}}).port.number == 9);
   BOOST_TEST(tfpp_test::rejects(
-      [] {
-        return merged<Listener>({{"1.json", "{\"port\": {\n\"cuont\": 9}}"}});
-      },
+      [] { return merged<Listener>({{"1.json", "{\"port\": {\n\"cuont\": 9}}"}}); },
       {"1.json:2: port.cuont: unknown key"}));
 }
 
 BOOST_AUTO_TEST_CASE(the_same_problem_of_two_members_takes_two_lines) {
   BOOST_TEST(tfpp_test::rejects(
-      [] {
-        return merged<Retry>({{"1.json", "{\"count\": \"x\",\n\"max_delay\": \"x\"}"}});
-      },
+      [] { return merged<Retry>({{"1.json", "{\"count\": \"x\",\n\"max_delay\": \"x\"}"}}); },
       {"1.json:1: count", "\n", "1.json:2: max_delay"}));
 }
 
@@ -221,9 +207,7 @@ BOOST_AUTO_TEST_CASE(equal_problems_take_one_line_and_hide_no_other) {
   std::string text = "[";
   for (int i = 0; i < 300; ++i) text += "{},\n";
   BOOST_TEST(tfpp_test::rejects(
-      [&] {
-        return merged<std::vector<Service>>({{"1.json", text + R"({"port": "x"}])"}});
-      },
+      [&] { return merged<std::vector<Service>>({{"1.json", text + R"({"port": "x"}])"}}); },
       {"1.json:1: [0]: the required", "(also on lines 2, 3, 4, 5, 6 and 294 more)\n",
        "1.json:301: [300].port: expected a number"}));
 }
@@ -239,19 +223,13 @@ BOOST_AUTO_TEST_CASE(a_mistake_is_reported_in_its_own_layer) {
       {"1.json:2: services.api.hots: unknown key; did you mean \"host\"?",
        "1.json:4: services.web.zones[1]: expected a number", "2.json:2: services.db: the required",
        "2.json:3: services.api.port: expected a number"}));
-  BOOST_TEST(tfpp_test::rejects(
-      [] {
-        return merged({{"1.json", "{"}, {"2.json", base}});
-      },
-      {"1.json:1"}));
+  BOOST_TEST(
+      tfpp_test::rejects([] { return merged({{"1.json", "{"}, {"2.json", base}}); }, {"1.json:1"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_missing_file_is_an_error) {
-  BOOST_TEST(tfpp_test::rejects(
-      [] {
-        return load_layers({"no-base.json", "no-prod.json"});
-      },
-      {"no-base.json: the file cannot be read"}));
+  BOOST_TEST(tfpp_test::rejects([] { return load_layers({"no-base.json", "no-prod.json"}); },
+                                {"no-base.json: the file cannot be read"}));
   BOOST_TEST(tfpp_test::rejects([] { return load_layers({}); }, {"at least one path"}));
 }
 

@@ -254,8 +254,8 @@ void reap_all(int) {
 
 BOOST_AUTO_TEST_CASE(keeps_the_exit_status_however_sigchld_is_handled) {
   for (const auto handler : {SIG_IGN, &reap_all}) {
-    struct sigaction action {};
-    struct sigaction before {};
+    struct sigaction action{};
+    struct sigaction before{};
     action.sa_handler = handler;
     action.sa_flags = SA_RESTART;
     ::sigaction(SIGCHLD, &action, &before);

@@ -151,9 +151,8 @@ BOOST_AUTO_TEST_CASE(backend_settings_are_passed_in_a_private_file) {
   BOOST_TEST(tfpp_test::read_file(program.folder() / "copy") ==
              "credentials = \"{\\u0022a\\u0022:\\u0022\\u0024{b}\\u0022}\\u000a\"\n"
              "labels = (\n{a = 1}\n)\nsecret_key = \"hunter2\"\n");
-  const std::string message = message_of([&] {
-    return directory.init({.backend_config = {{"token=hunter2", ""}}});
-  });
+  const std::string message =
+      message_of([&] { return directory.init({.backend_config = {{"token=hunter2", ""}}}); });
   BOOST_TEST(message.starts_with("init: \"token=...\" in backend_config is not"), message);
 }
 

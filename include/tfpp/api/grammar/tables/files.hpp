@@ -61,5 +61,5 @@ inline constexpr BlockType query_file{
     .number = 10,
 };
 
-}  // namespace grammar
+}  // namespace TFPP_VISIBLE grammar
 }  // namespace tfpp

@@ -70,8 +70,8 @@ struct Causes {
   /// Returns whether the unknown parts are certain to be known in a real plan.
   [[nodiscard]] bool are_only_unmocked_data() const noexcept {
     return flags == (other | offline) && !notes.empty() && notes.size() < most_notes &&
-           std::all_of(notes.begin(), notes.end(),
-                       [](const Note* note) { return note->is_unmocked_data; });
+           std::all_of(
+               notes.begin(), notes.end(), [](const Note* note) { return note->is_unmocked_data; });
   }
 
   /// @pre `is_unknown_in_real_plan()`

@@ -115,9 +115,8 @@ class TestFileCheck : public RuleCheck {
     for_each_value_in(block, [&](const ValuePosition& position) {
       if (problems_.is_full()) return;
       const TextRole role = role_at(position);
-      with_syntax_as(position.value, role, [&](const SyntaxTree& tree) {
-        check(names, {position, role, tree}, module);
-      });
+      with_syntax_as(position.value, role,
+                     [&](const SyntaxTree& tree) { check(names, {position, role, tree}, module); });
     });
   }
 

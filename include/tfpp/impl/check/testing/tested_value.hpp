@@ -207,7 +207,7 @@ class TestedValue {
   [[nodiscard]] TestedValue in_body(const BlockView& body, std::string_view name) const;
   [[nodiscard]] TestedValue with_label(std::string_view label) const;
 
-  [[nodiscard]] bool is_marked(std::vector<ValueRef> PlanMarks::*list) const;
+  [[nodiscard]] bool is_marked(std::vector<ValueRef> PlanMarks::* list) const;
   static bool is_declared_sensitive(const BlockView& block);
   [[nodiscard]] bool has_sensitive_part() const;
   [[nodiscard]] std::string text_of_parts() const;

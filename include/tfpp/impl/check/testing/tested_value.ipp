@@ -99,7 +99,7 @@ TFPP_INLINE TestedValue TestedValue::unknown(std::string found) const {
   return out;
 }
 
-TFPP_INLINE bool TestedValue::is_marked(std::vector<ValueRef> PlanMarks::*list) const {
+TFPP_INLINE bool TestedValue::is_marked(std::vector<ValueRef> PlanMarks::* list) const {
   return marks_ != nullptr &&
          std::binary_search((marks_->*list).begin(), (marks_->*list).end(), value_);
 }

@@ -79,13 +79,9 @@ class Loop {
 };
 
 template <class Lambda>
-concept TakesValue = requires(Lambda& lambda, Expr e) {
-  lambda(std::move(e));
-};
+concept TakesValue = requires(Lambda& lambda, Expr e) { lambda(std::move(e)); };
 template <class Lambda>
-concept TakesKeyAndValue = requires(Lambda& lambda, Expr e) {
-  lambda(std::move(e), std::move(e));
-};
+concept TakesKeyAndValue = requires(Lambda& lambda, Expr e) { lambda(std::move(e), std::move(e)); };
 template <class Lambda>
 concept LoopLambda = TakesValue<Lambda> || TakesKeyAndValue<Lambda>;
 

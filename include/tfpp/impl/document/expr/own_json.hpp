@@ -21,9 +21,7 @@ void tag_invoke() = delete;
 
 template <class T>
 concept Writes = requires(const boost::json::value_from_tag& tag, boost::json::value& json,
-                          const T& object) {
-  tag_invoke(tag, json, object);
-};
+                          const T& object) { tag_invoke(tag, json, object); };
 
 // These convert to the first two arguments, but do not lead the lookup to `boost::json`.
 // NOLINTBEGIN(google-explicit-constructor)
@@ -37,14 +35,12 @@ struct JsonArgument {
 
 /// Like `Writes`, without Boost.JSON's own overloads, which accept every optional and variant.
 template <class T>
-concept WritesInOwnNamespace = requires(const T& object) {
-  tag_invoke(TagArgument(), JsonArgument(), object);
-};
+concept WritesInOwnNamespace =
+    requires(const T& object) { tag_invoke(TagArgument(), JsonArgument(), object); };
 
 template <class Tag>
-concept ReadsWith = requires(const Tag& tag, const boost::json::value& json) {
-  tag_invoke(tag, json);
-};
+concept ReadsWith =
+    requires(const Tag& tag, const boost::json::value& json) { tag_invoke(tag, json); };
 
 template <class T>
 concept Reads =

@@ -34,8 +34,8 @@ struct NotAMember {
 template <class Copied>
 struct NotAMemberOf {
   template <class T>
-  requires(!std::derived_from<T, Copied>) NotAMemberOf(const T& /*part*/)
-  noexcept {}  // NOLINT(google-explicit-constructor)
+    requires(!std::derived_from<T, Copied>)
+  NotAMemberOf(const T& /*part*/) noexcept {}  // NOLINT(google-explicit-constructor)
   NotAMemberOf(std::initializer_list<NotAMember> /*parts*/) noexcept {}
 };
 
@@ -74,18 +74,14 @@ concept DurationLike = requires(const T& t) {
   t.count();
 };
 template <class T>
-concept TimePointLike = requires(const T& t) {
-  t.time_since_epoch();
-};
+concept TimePointLike = requires(const T& t) { t.time_since_epoch(); };
 template <class T>
 concept PointerLike = std::is_pointer_v<T> || std::is_member_pointer_v<T> || requires(const T& t) {
   t.get();
   t.operator->();
 };
 template <class T>
-concept TupleLike = requires {
-  std::tuple_size<T>::value;
-};
+concept TupleLike = requires { std::tuple_size<T>::value; };
 /// A block or a body. It is a value only if it is also `Referable`.
 template <class T>
 concept BlockLike = std::is_convertible_v<const T*, const BodyStore*>;
@@ -94,12 +90,9 @@ template <class T>
 concept NoncopyableRange = requires(T& t) {
   t.begin();
   t.end();
-}
-&&!std::copy_constructible<T>;
+} && !std::copy_constructible<T>;
 template <class T>
-concept Function = std::is_function_v<std::remove_pointer_t<T>> || requires {
-  &T::operator();
-};
+concept Function = std::is_function_v<std::remove_pointer_t<T>> || requires { &T::operator(); };
 
 template <class T>
 using CharacterOf = std::remove_cv_t<std::remove_pointer_t<std::decay_t<T>>>;

@@ -25,9 +25,8 @@ struct AnyTag {
 /// A `Value`, `Literal`, `List`, `Object`, `ValueReader` or `JsonValue`.
 struct AnyValue {
   template <class T>
-  requires std::derived_from<T, StoredValue> || std::derived_from<T, ValueReader> AnyValue(
-      const T& value)
-      : view(value) {}  // NOLINT(google-explicit-constructor)
+    requires std::derived_from<T, StoredValue> || std::derived_from<T, ValueReader>
+  AnyValue(const T& value) : view(value) {}  // NOLINT(google-explicit-constructor)
 
   ValueView view;  // NOLINT(misc-non-private-member-variables-in-classes)
 };

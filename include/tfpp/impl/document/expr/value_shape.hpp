@@ -19,9 +19,7 @@ template <class T>
 concept TextLike = std::convertible_to<const T&, std::string_view>;
 
 template <class T>
-concept EmitsValue = requires(ValueSink& sink, const T& t) {
-  emit_value(sink, t);
-};
+concept EmitsValue = requires(ValueSink& sink, const T& t) { emit_value(sink, t); };
 
 /// A string, as opposed to a JSON value that offers to convert to strings and numbers alike.
 template <class T>
@@ -30,9 +28,8 @@ concept AlwaysText = TextLike<T> && !(std::is_convertible_v<const T&, double> &&
 /// A value that is already a tape node and can be copied in one piece. `T::emit_stored` emits that
 /// node to other sinks.
 template <class T>
-concept StoresNode = requires(ValueSink& sink, const T& t) {
-  Access::emitter<T>()(sink, Access::node(t).id());
-};
+concept StoresNode =
+    requires(ValueSink& sink, const T& t) { Access::emitter<T>()(sink, Access::node(t).id()); };
 
 template <class T>
 concept OptionalLike = requires(const T& t) {
@@ -42,17 +39,11 @@ concept OptionalLike = requires(const T& t) {
 
 /// A type like `std::expected`. Without a value it has failed, and is not merely absent.
 template <class T>
-concept ResultLike = requires(const T& t) {
-  t.error();
-}
-|| requires(const T& t) { t.status(); };
+concept ResultLike = requires(const T& t) { t.error(); } || requires(const T& t) { t.status(); };
 
 /// An element of a `std::vector<bool>` or `std::bitset`.
 template <class T>
-concept BitReference = requires(T& t) {
-  t.flip();
-}
-&&std::convertible_to<const T&, bool>;
+concept BitReference = requires(T& t) { t.flip(); } && std::convertible_to<const T&, bool>;
 
 /// A type like `std::variant`. Its `visit` is found by argument-dependent lookup.
 template <class T>
@@ -79,11 +70,10 @@ concept ConstRange = requires(const T& t) {
 
 /// A view that cannot be iterated when const, such as `std::views::filter`. A copy is iterated.
 template <class T>
-concept ChangingRange = !ConstRange<T> && requires(T & t) {
+concept ChangingRange = !ConstRange<T> && requires(T& t) {
   *t.begin();
   t.end();
-}
-&&std::copy_constructible<T>;
+} && std::copy_constructible<T>;
 
 template <class T>
 concept Range =
@@ -123,7 +113,7 @@ concept IntegerKeyed = requires {
 /// A map whose keys are enumerators that have names, and whose pairs are not values themselves.
 template <class T>
 concept EnumKeyed = std::is_enum_v<typename T::key_type> && EmitsValue<typename T::key_type> &&
-    !EmitsValue<typename T::value_type>;
+                    !EmitsValue<typename T::value_type>;
 
 template <class T>
 concept PairLike = requires(const T& pair) {
@@ -163,9 +153,7 @@ using MappedOf = std::remove_cvref_t<decltype(std::declval<ElementOf<T>>().secon
 
 /// A container whose iteration order is unspecified.
 template <class T>
-concept Hashed = Range<T> && requires {
-  typename T::hasher;
-};
+concept Hashed = Range<T> && requires { typename T::hasher; };
 
 template <class T, bool Expressions>
 struct AlternativesAreViewable : std::false_type {};

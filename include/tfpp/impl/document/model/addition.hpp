@@ -21,9 +21,7 @@ struct Addition {
 
 /// A block, a body or a document that is not const.
 template <class T>
-concept TakesMark = requires(T& part, const Addition& addition) {
-  note_added(part, addition);
-};
+concept TakesMark = requires(T& part, const Addition& addition) { note_added(part, addition); };
 
 /// The same, or an array, a container or an optional of them.
 template <class T>

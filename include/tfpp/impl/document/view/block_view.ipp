@@ -68,9 +68,8 @@ TFPP_INLINE bool BlockView::has(std::string_view name) const {
 
 TFPP_INLINE std::vector<ArgumentView> BlockView::arguments() const {
   std::vector<ArgumentView> out;
-  for_each_argument([&](std::string_view name, const ValueReader& value) {
-    out.push_back({name, value});
-  });
+  for_each_argument(
+      [&](std::string_view name, const ValueReader& value) { out.push_back({name, value}); });
   return out;
 }
 

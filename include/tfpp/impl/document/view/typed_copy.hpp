@@ -21,10 +21,8 @@ template <class B>
 concept TakesNoArguments = std::default_initializable<B>;
 
 template <class B>
-concept TakesBlank = requires {
-  B::tfpp_required;
-}
-&&std::constructible_from<B, Blank, std::string_view>;
+concept TakesBlank =
+    requires { B::tfpp_required; } && std::constructible_from<B, Blank, std::string_view>;
 
 /// Constructs a placeholder `B` with the same labels as `store`.
 template <class B>

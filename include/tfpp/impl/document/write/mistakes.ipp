@@ -123,9 +123,8 @@ inline bool is_silenced(const Mistake& mistake) {
 /// Finds the attributes that a call has left without blocks; see emptied_blocks.hpp.
 inline void find_emptied_in(BlockRef block, FunctionRef<void(const Mistake&)> found) {
   if (const auto find = TFPP_ATOMIC_LOAD(emptied_finder))
-    find(block, [&](std::string_view detail) {
-      found({"emptied-attribute", block, block, detail});
-    });
+    find(block,
+         [&](std::string_view detail) { found({"emptied-attribute", block, block, detail}); });
 }
 
 inline void find_suspects(ModuleDocuments module, const Document& file,

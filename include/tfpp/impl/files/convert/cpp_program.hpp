@@ -182,9 +182,7 @@ class Program {
     };
     for (const CommentedItem& item : commented_items(header_of(document).items())) add_item(item);
     tree_of(document).for_each(
-        [&](std::size_t comment) {
-          add_item({{}, tape_of(document).cursor<CommentRef>(comment)});
-        },
+        [&](std::size_t comment) { add_item({{}, tape_of(document).cursor<CommentRef>(comment)}); },
         [&](std::uint32_t entry) {
           Unit& unit = units_[file.first_unit + entry];
           scope.forget(0);

@@ -62,7 +62,7 @@ struct SchemaProperty {
 /// add some. The most frequent names come first.
 inline SchemaProperty schema_property(std::string_view key) noexcept {
   using enum SchemaField;
-  const auto is = [key]<std::size_t N>(const char(&word)[N]) {
+  const auto is = [key]<std::size_t N>(const char (&word)[N]) {
     return key.size() == N - 1 && std::memcmp(key.data(), word, N - 1) == 0;
   };
   if (is("type") || is("return_type")) return {type};

@@ -76,7 +76,7 @@ class Spacing {
   static bool precedes_operand(TokenType type) noexcept;
 
   /// Moves the word `cell` to the same column in each run of lines that have it.
-  void align(std::size_t Line::*cell);
+  void align(std::size_t Line::* cell);
 
   /// Returns the number of columns before the word `end`.
   [[nodiscard]] std::size_t width(const Line& line, std::size_t end) const noexcept;

@@ -149,7 +149,7 @@ TFPP_INLINE bool Spacing::precedes_operand(TokenType type) noexcept {
          type == comma || type == question;
 }
 
-TFPP_INLINE void Spacing::align(std::size_t Line::*cell) {
+TFPP_INLINE void Spacing::align(std::size_t Line::* cell) {
   for (std::size_t first = 0, last = 0; first < lines_.size(); first = ++last) {
     std::size_t widest = 0;
     for (; last != lines_.size() && lines_[last].*cell != none; ++last) {

@@ -194,12 +194,8 @@ class BodyComparison : public ValueComparison<Listener> {
               .one_by_one(a.first[i], b.first[j], row);
         },
         [&](std::size_t i, std::size_t j) { return one_by_one(a.first[i], b.first[j], row); },
-        [&](std::size_t i) {
-          one_sided({b.first + i, b.first + i + 1}, false);
-        },
-        [&](std::size_t i) {
-          one_sided({a.first + i, a.first + i + 1}, true);
-        });
+        [&](std::size_t i) { one_sided({b.first + i, b.first + i + 1}, false); },
+        [&](std::size_t i) { one_sided({a.first + i, a.first + i + 1}, true); });
   }
   bool one_by_one(const BodyPart& a, const BodyPart& b, const grammar::BlockType& row) {
     if (a.kind == Kind::value && b.kind == Kind::value) return arguments(a, b, row);

@@ -88,7 +88,7 @@ namespace detail {
 inline bool is_always_less(const EvaluatedValue& a, const EvaluatedValue& b) {
   const auto end =
       [](const EvaluatedValue& value,
-         std::size_t EvaluatedValue::Bounds::*which) -> std::optional<EvaluatedNumber> {
+         std::size_t EvaluatedValue::Bounds::* which) -> std::optional<EvaluatedNumber> {
     if (value.kind() != EvaluatedKind::number) return std::nullopt;
     if (value.has_content()) return value.as_number();
     const std::optional<EvaluatedValue::Bounds> range = value.bounds();

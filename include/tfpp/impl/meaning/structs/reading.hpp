@@ -21,9 +21,7 @@ namespace tfpp::detail {
 
 /// A container such as `std::array`.
 template <class T>
-concept FixedList = Range<T> && requires {
-  std::tuple_size<T>::value;
-};
+concept FixedList = Range<T> && requires { std::tuple_size<T>::value; };
 
 /// A program's `read_value` accepts this, but that of structs.hpp does not.
 struct LikeReader {

@@ -174,9 +174,7 @@ MemberNames member_names() {
 
 /// An enumeration that can hold every value of its underlying type. Trying other values is safe.
 template <class E>
-concept FixedEnum = std::is_enum_v<E> && requires {
-  E{std::underlying_type_t<E>{}};
-};
+concept FixedEnum = std::is_enum_v<E> && requires { E{std::underlying_type_t<E>{}}; };
 
 template <class E>
 constexpr unsigned long long number_of(E value) noexcept {

@@ -109,5 +109,5 @@ inline constexpr BlockType check_block{
     .number = 6,
 };
 
-}  // namespace grammar
+}  // namespace TFPP_VISIBLE grammar
 }  // namespace tfpp

@@ -166,5 +166,5 @@ inline constexpr BlockType encryption_nested_block{
 
 inline constexpr Label backend_label[] = {{.name = "type"sv, .kind = NameKind::text}};
 
-}  // namespace grammar
+}  // namespace TFPP_VISIBLE grammar
 }  // namespace tfpp

@@ -327,5 +327,5 @@ inline constexpr BlockType action_block{
     .number = 39,
 };
 
-}  // namespace grammar
+}  // namespace TFPP_VISIBLE grammar
 }  // namespace tfpp

@@ -313,5 +313,5 @@ inline constexpr BlockType provider_block{
     .number = 59,
 };
 
-}  // namespace grammar
+}  // namespace TFPP_VISIBLE grammar
 }  // namespace tfpp

@@ -278,5 +278,5 @@ inline constexpr BlockType mock_file{
     .number = 76,
 };
 
-}  // namespace grammar
+}  // namespace TFPP_VISIBLE grammar
 }  // namespace tfpp

@@ -124,5 +124,5 @@ inline constexpr BlockType module_block{
     .number = 81,
 };
 
-}  // namespace grammar
+}  // namespace TFPP_VISIBLE grammar
 }  // namespace tfpp
