@@ -96,12 +96,10 @@ inline std::string checked_expressions(std::size_t count) {
 inline void measure_compilers(const Settings& settings, Report& report) {
   const std::vector<std::vector<std::string>> programs{
       {"g++", "-std=c++23"},
-      {"g++", "-std=c++23"},
+      {"g++", "-std=c++26"},
       {"clang++-22", "-std=c++23"},
-      {"clang++-19", "-std=c++23"},
       {"clang++-22", "-std=c++26"},
-      {"clang++-22", "-std=c++26", "-stdlib=libc++"},
-      {"x86_64-w64-mingw32-g++-posix", "-std=c++23"}};
+      {"clang++-22", "-std=c++26", "-stdlib=libc++"}};
   for (const std::vector<std::string>& program : programs) {
     Row row{"quickstart with", "s", Bar::none, 0, {}};
     for (const std::string& word : program) row.what.append(" ").append(word);

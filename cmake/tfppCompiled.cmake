@@ -30,7 +30,7 @@ endfunction()
 function(tfpp_add_static_library name)
   add_library(${name} STATIC EXCLUDE_FROM_ALL ${ARGN})
   # It may become part of a shared library.
-  set_target_properties(${name} PROPERTIES POSITION_INDEPENDENT_CODE ON)
+  set_target_properties(${name} PROPERTIES POSITION_INDEPENDENT_CODE ON CXX_SCAN_FOR_MODULES OFF)
   target_compile_definitions(${name} PUBLIC TFPP_SEPARATE_COMPILATION)
   # Without this, g++ does not inline one function of the library into another.
   target_compile_options(${name} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-fno-semantic-interposition>)

@@ -59,7 +59,8 @@ function(tfpp_add_functions folder)
   tfpp_sources(sources ${folder} functions)
   add_library(tfpp_functions_archive STATIC EXCLUDE_FROM_ALL ${sources})
   set_target_properties(tfpp_functions_archive PROPERTIES
-    OUTPUT_NAME tfpp_functions POSITION_INDEPENDENT_CODE ON UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
+    OUTPUT_NAME tfpp_functions POSITION_INDEPENDENT_CODE ON UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0
+    CXX_SCAN_FOR_MODULES OFF)
   target_include_directories(tfpp_functions_archive SYSTEM PRIVATE ${includes})
   target_link_libraries(tfpp_functions_archive PRIVATE tfpp::core Boost::headers ${libraries})
   # The libraries do the work.

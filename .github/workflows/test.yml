@@ -11,13 +11,13 @@ permissions:
   contents: read
 
 jobs:
-  debian:
+  gcc:
     runs-on: ubuntu-24.04
-    container: debian:12
+    container: gcc:16
     timeout-minutes: 60
     steps:
-      # Without Git, the checkout would be no repository.
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
+      - run: apt-get update && apt-get install -y --no-install-recommends pipx
+      - run: PIPX_BIN_DIR=/usr/local/bin pipx install 'cmake>=4.4'
       - uses: actions/checkout@v6
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: ./dev format --check

@@ -131,7 +131,7 @@ install_missing() {
   fi
   if ((${#too_old[@]} > 0)); then
     printf 'tfpp needs %s.\n' "${too_old[@]}" >&2
-    echo 'Debian 12 and Ubuntu 24.04 are the oldest that have all it needs.' >&2
+    echo 'Install a newer release, and put it first on PATH.' >&2
     return 1
   fi
   ((${#missing_packages[@]} > 0)) || return 0

@@ -199,6 +199,9 @@ class ProgramRun {
   }
 
   void start() {
+    // Boost.Process calls `front()` on each argument, which aborts for an empty string.
+    std::vector<std::string> arguments = call_.arguments;
+    std::ranges::replace(arguments, std::string(), std::string(1, '\0'));
     std::error_code error;
     try {
       // The lock keeps tfpp's other children from inheriting the pipes before FD_CLOEXEC is set.
@@ -209,8 +212,8 @@ class ProgramRun {
       interrupter_.emplace(out_->pipe.native_source(), err_->pipe.native_source(), call_.scratch);
       if (StatusKeeper::is_needed()) keeper_.emplace();
       child_ = process::child(
-          process::exe = call_.program.native(), process::args = call_.arguments,
-          environment_of(call_), process::std_in<process::null, process::std_out> out_->pipe,
+          process::exe = call_.program.native(), process::args = arguments, environment_of(call_),
+          process::std_in<process::null, process::std_out> out_->pipe,
           process::std_err > err_->pipe,
           ChildSetup(call_.directory.native(), *interrupter_, keeper_ ? &*keeper_ : nullptr),
           error);

@@ -10,5 +10,5 @@ for compiler in clang++-22 clang++; do
     exec "$compiler" -std=c++23 -fsyntax-only -Xclang -verify -I"$here/../../../include" "${@:2}" "$here/$1"
   fi
 done
-echo 'only clang 16 and newer can run this test; install clang-22'
+echo 'only clang 22 and newer can run this test; install clang-22'
 exit 77

@@ -23,10 +23,9 @@ try() {
   printf 'matrix: %s: %s (%d s)\n' "${*//$work\//}" "$verdict" $((SECONDS - started))
 }
 
-try clang++-19 -std=c++23 -fsyntax-only "$work/everything.cpp"
+try g++ -std=c++26 -fsyntax-only "$work/everything.cpp"
 try clang++-22 -std=c++26 -stdlib=libc++ -fno-rtti -fsyntax-only "$work/everything.cpp"
-# g++ wrongly says that scoped enumerators shadow the global names of <windows.h>.
-try x86_64-w64-mingw32-g++-posix -std=c++23 -fno-rtti -Wno-shadow -fsyntax-only "$work/everything.cpp"
+try clang++-22 --target=x86_64-w64-mingw32 -std=c++23 -fno-rtti -fsyntax-only "$work/everything.cpp"
 
 # The other standard library must give the same output.
 try clang++-22 -std=c++26 -stdlib=libc++ examples/loops.cpp -o "$work/loops"

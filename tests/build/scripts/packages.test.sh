@@ -22,7 +22,7 @@ refused() {
   [[ $out =~ $1 ]] || { printf 'unexpected output after %s:\n%s\n' "${*:2}" "$out" && false; }
 }
 
-refused '^tfpp needs old_compiler 12.0 or newer, but this machine has 11.4.*Debian 12' \
+refused '^tfpp needs old_compiler 12.0 or newer, but this machine has 11.4.*first on PATH' \
   want_version old_compiler g++ 12.0
 refused 'missing.*: g\+\+.*this machine has 11\.2\..[^:]*$' want_version no_compiler g++ 12.0
 refused '^These packages are missing.*: some-package.*update failed.*apt-get install some-package' \

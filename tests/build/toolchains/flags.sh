@@ -34,6 +34,6 @@ const tfpp::Expr larger = (tfpp::fn::max)(1, 2);
 END
 echo 'after the macros of Qt and Windows: passed'
 
-errors=$(! g++ -std=c++17 -Iinclude -fsyntax-only tests/build/toolchains/flags.cpp 2>&1)
+errors=$(! g++ -std=c++20 -Iinclude -fsyntax-only tests/build/toolchains/flags.cpp 2>&1)
 [[ $(grep -c 'error:' <<<"$errors") == 2 && $(grep -m 1 'error:' <<<"$errors") == *'compile with -std=c++23'* ]]
-echo 'C++17 gets the remedy: passed'
+echo 'C++20 gets the remedy: passed'

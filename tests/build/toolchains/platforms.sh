@@ -10,11 +10,12 @@ flags=(-std=c++23 -Iinclude -Wall -Wextra -Wconversion -Werror -Wno-psabi)
 # run_in FOLDER COMMAND...: afterwards the folder holds only what the command printed and wrote.
 run_in() { rm -rf "$1" && mkdir "$1" && (cd "$1" && "${@:2}" >stdout); }
 
+# Debian's cross compilers are too old, so clang compiles against their libraries.
 for program in tests/build/toolchains/flags.cpp examples/loops.cpp; do
   g++ "${flags[@]}" $program -o "$work/native"
   run_in "$work/expected" "$work/native"
   for pair in i686:i386 aarch64:aarch64; do
-    "${pair%:*}-linux-gnu-g++" "${flags[@]}" -static $program -o "$work/other"
+    clang++-22 --target="${pair%:*}-linux-gnu" "${flags[@]}" -static $program -o "$work/other"
     run_in "$work/actual" "qemu-${pair#*:}" "$work/other"
     diff -ru "$work/expected" "$work/actual"
     echo "$program on ${pair%:*}: passed"
@@ -26,15 +27,15 @@ read -ra qt < <(pkg-config --cflags Qt5Core | sed 's/-I/-isystem /g')
   g++ "${flags[@]}" "${qt[@]}" -fPIC -fsyntax-only -x c++ -
 echo 'after the headers of Qt: passed'
 
-for compiler in g++-11 clang++-14; do
-  ! $compiler -std=c++23 -Iinclude -fsyntax-only examples/loops.cpp 2>"$work/errors" || exit 1
+for compiler in g++-12 clang++-14; do
+  ! $compiler -std=c++2b -Iinclude -fsyntax-only examples/loops.cpp 2>"$work/errors" || exit 1
   grep -m 1 error: "$work/errors" | grep -q 'tfpp needs C++23'
   echo "$compiler is told that it is too old: passed"
 done
 
 # The configuration of a cross build must not need to run what it builds.
 cmake -S . -B "$work/cross" -G Ninja -DCMAKE_SYSTEM_NAME=Linux -DCMAKE_SYSTEM_PROCESSOR=aarch64 \
-  -DCMAKE_CXX_COMPILER=aarch64-linux-gnu-g++ -DTFPP_CORE_ONLY=ON -DCMAKE_CXX_FLAGS=-Wno-psabi >/dev/null
+  -DCMAKE_CXX_COMPILER=clang++-22 -DCMAKE_CXX_COMPILER_TARGET=aarch64-linux-gnu -DTFPP_CORE_ONLY=ON >/dev/null
 cmake --build "$work/cross" --target tfpp_compiled_core >/dev/null
 cmake -S . -B "$work/tools" -G Ninja -DCMAKE_SYSTEM_NAME=Linux >/dev/null
 [[ $(ninja -C "$work/tools" -t commands all) != *tfpp.1* ]]

@@ -20,7 +20,7 @@ grep -q '^10 of two values' "$work/shared-state"
 sed 's/^renamed$/refused/' "$work/shared-state" >"$work/own-state"
 
 if [[ ${1:-} == windows ]]; then
-  mingw=(x86_64-w64-mingw32-g++-posix "${flags[@]}" "$separate" "-Wa,-mbig-obj" -O1)
+  mingw=(clang++-22 --target=x86_64-w64-mingw32 -fuse-ld=lld -Qunused-arguments -pthread "${flags[@]}" "$separate" -O1)
   "${mingw[@]}" -c "$work/src.cpp" -o "$work/src.obj"
   printf 'EXPORTS\n' >"$work/parts.def"
   "${mingw[@]}" -c parts.cpp -o "$work/parts.obj"

@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: BSL-1.0
-# Cross-compiles for Windows with mingw-w64. The programs run under Wine.
+# Cross-compiles for Windows with clang and the libraries of mingw-w64, because Debian's g++ for it is too old.
+# The programs run under Wine.
 set(CMAKE_SYSTEM_NAME Windows)
-set(CMAKE_CXX_COMPILER x86_64-w64-mingw32-g++-posix)
-set(CMAKE_CXX_FLAGS_INIT -Wa,-mbig-obj)
-# GNU ar needs minutes to index the library.
+set(CMAKE_CXX_COMPILER clang++-22)
+set(CMAKE_CXX_COMPILER_TARGET x86_64-w64-mingw32)
+# GNU ar and ld need minutes for these objects.
 find_program(CMAKE_AR llvm-ar-22 REQUIRED)
 find_program(CMAKE_RANLIB llvm-ranlib-22 REQUIRED)
-set(CMAKE_CXX_LINKER_LAUNCHER ${CMAKE_CURRENT_LIST_DIR}/link.sh)
-set(CMAKE_EXE_LINKER_FLAGS_INIT -Wl,--stack,8388608)
+set(CMAKE_EXE_LINKER_FLAGS_INIT "-fuse-ld=lld -pthread -Wl,--stack,8388608")
 set(CMAKE_CROSSCOMPILING_EMULATOR wine)
 set(Boost_DIR ${CMAKE_CURRENT_LIST_DIR} CACHE PATH "")
 set(CLI11_DIR ${CMAKE_CURRENT_LIST_DIR} CACHE PATH "")

@@ -5,6 +5,7 @@
 #include "support/written.hpp"
 #include <tfpp/test_file.hpp>
 #include <tfpp/tfpp.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
@@ -138,7 +139,7 @@ std::vector<Case> cases_of_templates() {
        R"({"o":"$${x}"})"},
       {"three_dollars_before_a_brace", output_of("$$${x}"),
        R"({"output":{"o":{"value":"$$$${x}"}}})", R"({"o":"$$${x}"})"},
-      {"keys_are_literal_too", output_of({{"${local.n}", 1}, {"a.b/c", 2}, {"", 3}}),
+      {"keys_are_literal_too", output_of(as_is(Object{{"${local.n}", 1}, {"a.b/c", 2}, {"", 3}})),
        R"({"output":{"o":{"value":{"$${local.n}":1,"a.b/c":2,"":3}}}})",
        R"({"o":{"":3,"${local.n}":1,"a.b/c":2}})"},
       {"literal_positions_are_not_escaped",
