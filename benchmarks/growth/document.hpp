@@ -121,8 +121,7 @@ inline Seconds report_many_changes(int count) {
   };
   const tfpp::Document before = version(false);
   const tfpp::Document after = version(true);
-  return timed(
-      [&] { require(tfpp::diff(before, after).text().find("renamed") != std::string::npos); });
+  return timed([&] { require(tfpp::diff(before, after).text().contains("renamed")); });
 }
 
 /// All blocks share a rename, a replaced text and a new value.
@@ -137,8 +136,7 @@ inline Seconds report_shared_changes(int count) {
   };
   const tfpp::Document before = version("blue");
   const tfpp::Document after = version("green");
-  return timed(
-      [&] { require(tfpp::diff(before, after).text().find("replaced") != std::string::npos); });
+  return timed([&] { require(tfpp::diff(before, after).text().contains("replaced")); });
 }
 
 inline Seconds compare_reordered_locals(int count) {

@@ -24,9 +24,7 @@ Stack stack_of(const std::string& text, const Deployment& deployment = {}) {
 
 bool fails(const Verdict& verdict) { return !verdict && !verdict.undecided(); }
 
-bool says(const Verdict& verdict, const char* part) {
-  return verdict.message().find(part) != std::string::npos;
-}
+bool says(const Verdict& verdict, const char* part) { return verdict.message().contains(part); }
 
 std::string open_group(const std::string& count, const std::string& range = R"("0.0.0.0/0")") {
   return "resource aws_security_group g {\ncount = " + count +

@@ -94,13 +94,11 @@ class Pattern final : public CompiledPattern {
     const RE2::ErrorCode code = compiled_->error_code();
     // Unlike RE2, Go does not multiply the counts on both sides of a repetition by zero.
     const bool may_be_valid =
-        code == RE2::ErrorRepeatSize && (pattern.find("{0}") != std::string_view::npos ||
-                                         pattern.find("{0,0}") != std::string_view::npos);
+        code == RE2::ErrorRepeatSize && (pattern.contains("{0}") || pattern.contains("{0,0}"));
     if (!may_be_valid) facts_.error = described(code);
     facts_.is_undecided = facts_.error.empty();
     // RE2 quotes the translation, which the user may not recognize.
-    if (pattern.find(compiled_->error_arg()) != std::string_view::npos)
-      facts_.culprit = compiled_->error_arg();
+    if (pattern.contains(compiled_->error_arg())) facts_.culprit = compiled_->error_arg();
     if (code == RE2::ErrorPatternTooLarge) work_ += 1U << 16U;
     compiled_.reset();
   }

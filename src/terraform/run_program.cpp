@@ -185,10 +185,8 @@ class ProgramRun {
  private:
   /// Handles output, the deadline and cancellation until the program has ended.
   void follow() {
-#ifdef __cpp_lib_jthread
     const std::stop_callback on_stop(
         call_.stop, [this] { asio::post(context_, [this] { stop(ProgramEnd::canceled); }); });
-#endif
     if (call_.timeout) {
       deadline_.expires_after(capped(*call_.timeout));
       deadline_.async_wait([this](const boost::system::error_code& error) {

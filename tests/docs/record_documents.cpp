@@ -42,7 +42,7 @@ void record(const Document& document) noexcept {
     write(document, std::filesystem::path(folder) / std::to_string(++count));
   } catch (const std::exception& error) {
     // A part that is meant for a scope cannot be written. The document that it joins is recorded.
-    if (std::string_view(error.what()).find("Scope::outer") == std::string_view::npos) {
+    if (!std::string_view(error.what()).contains("Scope::outer")) {
       std::cerr << "cannot record a document: " << error.what() << '\n';
       std::abort();
     }

@@ -150,7 +150,7 @@ BOOST_AUTO_TEST_CASE(every_call_returns_or_throws_error, *tfpp_test::random_test
     BOOST_TEST(outcome.failure.empty(), "seed " << seed << ", input " << input << ":\n"
                                                 << outcome.log << outcome.failure);
     std::erase_if(never_returned, [&](const std::string& name) {
-      return outcome.log.find("\n" + name + " returned") != std::string::npos;
+      return outcome.log.contains("\n" + name + " returned");
     });
   }
   // An operation that always throws tests little. The sample of a sanitized build may miss one.
@@ -194,7 +194,7 @@ BOOST_AUTO_TEST_CASE(the_table_has_every_public_call) {
     bool is_called = left_out.contains(name);
     for (const char* const before : {" ", "(", ".", "::"})
       for (const char* const after : {"(", "<"})
-        is_called = is_called || table.find(before + name + after) != std::string::npos;
+        is_called = is_called || table.contains(before + name + after);
     BOOST_TEST(is_called, "laws/operations.hpp does not call " << name);
   }
 }

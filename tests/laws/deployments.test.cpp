@@ -118,9 +118,9 @@ struct Part {
       add(net, "main.tf",
           "resource terraform_data @id { triggers_replace = ~ }\noutput @ids { value = "
           "[terraform_data.@id.id] }\n");
-    if (from.find("holder") != std::string::npos)
+    if (from.contains("holder"))
       add(app, "@main.tf", "resource terraform_data @holder { input = ~ }\n");
-    if (from.find("lists") != std::string::npos) {
+    if (from.contains("lists")) {
       add(app, "@main.tf",
           "module @lists {\nsource = \"./@lists\"\ncount = local.@is_on ? 1 : 0\n}\n");
       add(app, "@lists/main.tf", "output keys { value = ~ }\n");
@@ -202,9 +202,7 @@ std::string addresses_in(const std::vector<MoveWarning>& objects) {
   return out;
 }
 
-bool has(const std::string& text, const std::string& part) {
-  return text.find(part) != std::string::npos;
-}
+bool has(const std::string& text, const std::string& part) { return text.contains(part); }
 
 struct Tally {
   std::size_t harmful = 0;

@@ -192,7 +192,7 @@ std::set<std::string> references_of(const Document& document, bool with_indexes)
     std::string path = reference.path;
     for (std::size_t at = 0; !with_indexes && (at = path.find('[')) != std::string::npos;)
       path.erase(at, path.find(']') + 1 - at);
-    if (!with_indexes && path.find("dynamic") != std::string::npos) path = "dynamic";
+    if (!with_indexes && path.contains("dynamic")) path = "dynamic";
     found.insert(reference.from + ", " + path + ": " + reference.to);
   }
   return found;

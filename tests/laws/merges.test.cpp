@@ -135,8 +135,7 @@ struct Program {
       return project(folder).save(folder, given).text();
     } catch (const Error& error) {
       // No one edits by hand here, so the user discards what the save shows.
-      given.overwrite_edits =
-          std::string(error.what()).find("overwrite_edits") != std::string::npos;
+      given.overwrite_edits = std::string(error.what()).contains("overwrite_edits");
     }
     SaveReport report = project(folder).save(folder, given);
     // An address among the discarded lines is no notice of a loss.

@@ -251,8 +251,7 @@ int wrong_references(bool is_explicit) {
     try {
       program.run();
     } catch (const Error& error) {
-      BOOST_REQUIRE_MESSAGE(std::string(error.what()).find("twice") != std::string::npos,
-                            error.what());
+      BOOST_REQUIRE_MESSAGE(std::string(error.what()).contains("twice"), error.what());
       continue;
     }
     wrong += program.judge();

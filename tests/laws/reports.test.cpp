@@ -57,9 +57,7 @@ Document in_syntax(const std::string& hcl, bool is_json) {
   return is_json ? load(to_json(native)).value() : native;
 }
 
-bool has(const std::string& text, std::string_view part) {
-  return text.find(part) != std::string::npos;
-}
+bool has(const std::string& text, std::string_view part) { return text.contains(part); }
 
 void expect_short_lines(const std::string& report) {
   for (const std::string_view line : detail::text::lines_of(report))

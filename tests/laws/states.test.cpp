@@ -130,9 +130,9 @@ BOOST_AUTO_TEST_CASE(no_state_changes_hands_without_notice, *tfpp_test::random_t
         ++harmful;
         const std::string said =
             report.moves[(user == users.end() ? root : user->second)->path].text();
-        BOOST_TEST((said.find("the state of " + root->path) != std::string::npos ||
-                    said.find('.' + root->object) != std::string::npos),
-                   state);
+        BOOST_TEST(
+            (said.contains("the state of " + root->path) || said.contains('.' + root->object)),
+            state);
       }
       if (first[0].states() == second[0].states() && first[1].states() == second[1].states() &&
           first[0].has_backend() && first[1].has_backend())

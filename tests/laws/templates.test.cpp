@@ -90,7 +90,7 @@ void check_nothing_is_decided(const Document& result) {
       if (name == "count" || name == "for_each")
         BOOST_TEST((code != "0" && code != "{}" && code != "toset([])"), block.address());
       // `try` and `can` notice whether the collection of such a loop fails.
-      if (code.find("try(") == std::string::npos && code.find("can(") == std::string::npos)
+      if (!code.contains("try(") && !code.contains("can("))
         BOOST_TEST(code.find("if false") == std::string::npos, code);
     }
   }

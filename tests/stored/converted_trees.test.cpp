@@ -25,7 +25,7 @@ struct ConvertedTree : StoredFolder {
   }
 
   [[nodiscard]] bool is_generated(const std::string& file) const {
-    return tfpp_test::read_file(path() / ".tfpp-manifest.json").find(file) != std::string::npos;
+    return tfpp_test::read_file(path() / ".tfpp-manifest.json").contains(file);
   }
 
   /// Returns a project that generates the same files, but with this name for the rule.

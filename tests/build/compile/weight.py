@@ -4,7 +4,7 @@
 
     tests/build/compile/weight.py [COMPILER]
 
-Run it in the top folder. The limits are a little above the counts with g++ 12. To stay below one, move
+Run it in the top folder. The limits are a little above the counts with g++ 16. To stay below one, move
 a body to its .ipp, or an include that only the body needs. `./dev bench --only ratios` has the times.
 """
 import re
@@ -28,7 +28,7 @@ UNWANTED = {"tfpp": ["algorithm", "filesystem", "functional", "map", "memory", "
 COMPILED_CODE = {"quickstart": 15, "verify": 8, "unit_test": 32}
 HEADER_ONLY_CODE = {"quickstart": 438, "verify": 1600}
 # The functions in such an object. Names that share their code, as constructors do, count once.
-HEADER_ONLY_FUNCTIONS = {"no_calls": 150, "compare": 10900, "predicate": 12100}
+HEADER_ONLY_FUNCTIONS = {"no_calls": 150, "compare": 9450, "predicate": 9800}
 # What a header-only program must not compile, because it does not call it.
 UNCALLED = {"quickstart": ["Loader", "Evaluator", "HclWriter"],
             "verify": ["BodyParser", "HclLoader", "Evaluator", "DataParser"],

@@ -53,7 +53,7 @@ void copies_are_safe(const Document& doc) {
   const ResourceChange copy = *plan_offline(doc).find("a.b");
   const bool is_planned = plan_offline(doc).find("a.b") != nullptr;
   const Diagnostic first = *check(doc).begin();
-  const std::string summary = check(doc)[0].summary;
+  [[maybe_unused]] const std::string summary = check(doc)[0].summary;
   const Diagnostics& problems = verify(doc).diagnostics();
   const Schemas& schemas = *load_schemas("a.json");
   for (const Diagnostic& each : check(doc)) static_cast<void>(each);

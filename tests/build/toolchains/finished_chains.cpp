@@ -42,15 +42,14 @@ namespace {
 using namespace tfpp;
 
 bool has_advice(const Error& error) {
-  return std::string_view(error.what()).find("has already been destroyed") !=
-         std::string_view::npos;
+  return std::string_view(error.what()).contains("has already been destroyed");
 }
 
 /// Returns a reference to a temporary, as a setter of the user's own can.
 template <class T>
 T& dangle(T&& temporary) {
   return static_cast<T&>(temporary);
-}
+}  // NOLINT(readability-redundant-casting): C++23 would move it.
 
 template <class T, class Use>
 [[gnu::noinline]] void call_apart(T& dead, const Use& use) {

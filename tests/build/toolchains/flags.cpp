@@ -19,7 +19,7 @@ int main() {
     // With -ffast-math it may be refused, but it must not become 0.
     try {
       const Document tiny = Document().add(Output("o").value(std::strtod("1e-320", nullptr)));
-      if (to_json(tiny).find("1e-320") == std::string::npos) return 1;
+      if (!to_json(tiny).contains("1e-320")) return 1;
     } catch (const Error& error) {
       std::cerr << error.what() << '\n';
     }

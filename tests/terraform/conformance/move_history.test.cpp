@@ -124,8 +124,7 @@ provider "terraform" { alias = "west" }
       tfpp_test::Files own;
       parts_[i].write(own);
       for (const auto& [path, text] : own)
-        if (text.find("count = var.") != std::string::npos)
-          with_variable_count_.insert('r' + std::to_string(i));
+        if (text.contains("count = var.")) with_variable_count_.insert('r' + std::to_string(i));
       files.merge(own);
     }
     Root root("root");

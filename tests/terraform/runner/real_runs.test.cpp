@@ -56,7 +56,7 @@ RunOptions with_arguments(std::vector<std::string> arguments) {
 }
 
 bool mentions(const Diagnostics& diagnostics, const std::string& text) {
-  return diagnostics.text().find(text) != std::string::npos;
+  return diagnostics.text().contains(text);
 }
 
 template <class Condition>

@@ -25,7 +25,7 @@ BOOST_AUTO_TEST_CASE(errors_escape_the_input_that_they_quote) {
   const std::string name = "a\x1B[2J\n::error::x";
   const auto is_escaped = [](const tfpp::Error& error) {
     const std::string message = error.what();
-    return message.find(R"(a\u001b[2J\n)") != std::string::npos && printable(message) == message;
+    return message.contains(R"(a\u001b[2J\n)") && printable(message) == message;
   };
   BOOST_CHECK_EXCEPTION(tfpp::Resource("a", name), tfpp::Error, is_escaped);
   BOOST_CHECK_EXCEPTION(static_cast<void>(tfpp::Lifecycle().set(name, 1)), tfpp::Error, is_escaped);

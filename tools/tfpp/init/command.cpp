@@ -75,8 +75,7 @@ std::string expression_of(const Starter& starter, const tfpp_generate::Entry& en
 /// Returns `text` as one argument of a CMake command.
 std::string cmake_argument(std::string_view text) {
   std::string out = "\"";
-  for (const char c : text)
-    out.append(std::string_view("\"\\$;").find(c) == std::string_view::npos ? "" : "\\") += c;
+  for (const char c : text) out.append(!std::string_view("\"\\$;").contains(c) ? "" : "\\") += c;
   return out + '"';
 }
 

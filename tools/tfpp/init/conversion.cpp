@@ -60,8 +60,7 @@ ConvertedTree opened_tree(const InitArguments& arguments) {
       tfpp::detail::read_existing(tfpp::PathText(project / "configuration.hpp"));
   const bool is_converted =
       exists(project / "CMakeLists.txt") && exists(project / "known_findings.txt") && header;
-  const bool is_later_run =
-      is_converted && listed && header->find(literal_of_output(output)) != std::string::npos;
+  const bool is_later_run = is_converted && listed && header->contains(literal_of_output(output));
   if (is_converted && !is_later_run)
     throw CommandError(
         joined({arguments.directory, " is a project that has saved nothing in ",
@@ -190,7 +189,7 @@ void Conversion::choose_files(const InitArguments& arguments) {
     throw CommandError("no file of " + tree.shown(".") + " can be converted");
   }
   std::erase_if(files, [&](const std::string& path) {
-    return read_text(tfpp::PathText(tree.file(path))).find("\r\n") == std::string::npos;
+    return !read_text(tfpp::PathText(tree.file(path))).contains("\r\n");
   });
   converted_.with_added_returns = files_with_added_returns(tree.top, files);
 }

@@ -93,8 +93,7 @@ bool ignores_everything(const fs::path& rules) {
   int error = 0;
   const std::string text = tfpp::detail::read_file(tfpp::PathText(rules), error);
   return std::ranges::any_of(tfpp::detail::text::lines_of(text), [](std::string_view line) {
-    return line.find('*') != std::string_view::npos &&
-           line.find_first_not_of("*/ \r\n") == std::string_view::npos;
+    return line.contains('*') && line.find_first_not_of("*/ \r\n") == std::string_view::npos;
   });
 }
 
@@ -196,7 +195,7 @@ std::set<std::string> files_with_added_returns(const fs::path& folder,
   if (repository_of(folder).empty()) return out;
   for (const std::string& line :
        answer_for_paths(folder, {"--literal-pathspecs", "ls-files", "--eol", "-z"}, paths))
-    if (line.starts_with("i/lf ") && line.find(" w/lf ") == std::string::npos)
+    if (line.starts_with("i/lf ") && !line.contains(" w/lf "))
       out.insert(line.substr(line.find('\t') + 1));
   return out;
 }

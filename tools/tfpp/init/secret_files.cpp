@@ -42,9 +42,9 @@ std::optional<Omission> as_state_or_plan(const std::string& name,
   const std::string json =
       start.starts_with('{') ? plain_start_of(file, std::size_t{1} << 24U) : "";
   const auto has = [&](std::string_view key) {
-    return json.find(tfpp::detail::joined({"\"", key, "\":"})) != std::string::npos;
+    return json.contains(tfpp::detail::joined({"\"", key, "\":"}));
   };
-  const bool is_named_as_state = name.find(".tfstate") != std::string::npos;
+  const bool is_named_as_state = name.contains(".tfstate");
   const bool is_packed = name.ends_with(".gz") || name.ends_with(".zip") ||
                          name.ends_with(".bz2") || name.ends_with(".xz");
   if (tfpp::detail::is_state_text(start) || (has("lineage") && has("serial")) ||
@@ -64,7 +64,7 @@ bool is_usual_secret(const std::string& name, const std::filesystem::path& file)
                               ".tofurc", "terraform.rc", "credentials", "credentials.tfrc.json",
                               "kubeconfig", "*.kubeconfig", "*.p12", "*.pfx", "*.jks"})
     if (tfpp::detail::matches_glob(pattern, name)) return true;
-  return plain_start_of(file, 4096).find("PRIVATE KEY-----") != std::string::npos &&
+  return plain_start_of(file, 4096).contains("PRIVATE KEY-----") &&
          tfpp::detail::FileName(name).suffixes == nullptr;
 }
 
@@ -73,7 +73,7 @@ bool has_password_in(const std::filesystem::path& file) {
   const std::string text = tfpp::detail::read_piece(
       tfpp::detail::system::File(tfpp::detail::system::open_for_reading(tfpp::PathText(file))),
       std::size_t{1} << 18U, error);
-  return text.find('\0') == std::string::npos && tfpp::detail::has_password(text);
+  return !text.contains('\0') && tfpp::detail::has_password(text);
 }
 
 }  // namespace tfpp_command

@@ -195,7 +195,7 @@ bool is_built_by_project(const ConvertedTree& converted, const std::string& orig
   const std::string listed = read_text(tfpp::PathText(converted.project / "CMakeLists.txt"));
   for (int number = 1;; ++number) {
     const std::string name = source_name(original, number);
-    if (listed.find(name) != std::string::npos) return true;
+    if (listed.contains(name)) return true;
     if (!exists(converted.project / filesystem_path(name))) return false;
   }
 }

@@ -45,8 +45,7 @@ std::string some_of(const Names& names) {
 /// Returns a rule of `.gitignore` that matches only this path.
 std::string rule_for(const std::string& path) {
   std::string out = "/";
-  for (const char c : path)
-    out.append(std::string_view("*?[\\").find(c) == std::string_view::npos ? "" : "\\") += c;
+  for (const char c : path) out.append(std::string_view("*?![\\").contains(c) ? "" : "\\") += c;
   return out;
 }
 
@@ -135,11 +134,10 @@ class CopySteps {
         with_secrets.insert(tree_.shown(path));
       const std::string text =
           is_module_file(path) ? read_text(tfpp::PathText(tree_.file(path))) : "";
-      if (text.find("path.cwd") != std::string::npos || text.find("abspath(") != std::string::npos)
+      if (text.contains("path.cwd") || text.contains("abspath("))
         with_places.insert(tree_.shown(path));
       // The project's rules for states and plans go by names.
-      if (!is_module_file(path) &&
-          (path.find("tfplan") != std::string::npos || path.find(".tfstate") != std::string::npos))
+      if (!is_module_file(path) && (path.contains("tfplan") || path.contains(".tfstate")))
         out_.ignored += joined(
             {"!", rule_for("files/" + path), "\n!", rule_for(converted_.in_output(path)), "\n"});
     }
@@ -166,8 +164,7 @@ class CopySteps {
         rule = rule.substr(0, rule.find_last_not_of("/ \r\n") + 1);
         if (rule.empty() || rule.starts_with('#') || rule.starts_with('!')) return false;
         // Only a rule with a slash depends on the path.
-        if (rule.find('/') == std::string_view::npos ||
-            (rule.starts_with("**/") && rule.rfind('/') == 2))
+        if (!rule.contains('/') || (rule.starts_with("**/") && rule.rfind('/') == 2))
           return !covers_project;
         rule.remove_prefix(rule.starts_with('/') ? 1 : 0);
         return rule != way &&
@@ -194,8 +191,7 @@ class CopySteps {
   /// Returns the command that brings a file into the output, and keeps that file out of Git.
   std::string bring(std::string_view command, const std::string& path) {
     const std::string target = converted_.in_output(path);
-    if (path.find(".tfstate") == std::string::npos &&
-        !path.ends_with(tfpp::detail::dependency_lock_file))
+    if (!path.contains(".tfstate") && !path.ends_with(tfpp::detail::dependency_lock_file))
       out_.ignored += rule_for(target) + (command == "mv" ? "*\n" : "\n");
     const std::string folder = folder_of(path);
     const bool exists = folder == "." || tree_.has_files_in(folder);

@@ -41,9 +41,7 @@ std::string text_or_nothing(const fs::path& file) {
   return tfpp::detail::read_file(tfpp::PathText(file), error);
 }
 
-bool has_text(std::string_view text, std::string_view part) {
-  return text.find(part) != std::string_view::npos;
-}
+bool has_text(std::string_view text, std::string_view part) { return text.contains(part); }
 
 /// Returns the configuration files that are in the tree, or that stay in place although they were
 /// left out.
@@ -60,8 +58,7 @@ std::set<std::string> module_files_of(const SourceTree& tree) {
 [[noreturn]] void reject_empty_tree(const SourceTree& tree) {
   for (const auto& [path, reason] : tree.left_out) {
     if (reason != Omission::ignored || !is_module_file(path)) continue;
-    const std::string folder =
-        path.find('/') == std::string::npos ? "" : path.substr(0, path.find('/'));
+    const std::string folder = !path.contains('/') ? "" : path.substr(0, path.find('/'));
     throw CommandError(joined(
         {"no configuration files found in ", tree.shown("."),
          " but those that Git ignores, such as ", path,

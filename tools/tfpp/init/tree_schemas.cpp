@@ -32,7 +32,7 @@ std::map<std::string, std::set<std::string>> required_providers(const TreeFolder
                                          : name);
       if (source == tfpp::detail::built_in_provider || source.ends_with("builtin/terraform"))
         return;
-      if (source.find('/') == std::string::npos) source.insert(0, "hashicorp/");
+      if (!source.contains('/')) source.insert(0, "hashicorp/");
       if (source.starts_with("registry.terraform.io/")) source.erase(0, source.find('/') + 1);
       all[source];
       sources.emplace(name, source);

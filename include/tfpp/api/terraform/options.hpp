@@ -9,15 +9,11 @@
 #include <filesystem>
 #include <functional>
 #include <optional>
+#include <stop_token>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
-#include <version>
-
-#ifdef __cpp_lib_jthread
-#include <stop_token>
-#endif
 
 namespace tfpp {
 
@@ -47,11 +43,8 @@ struct EnvironmentVariable {
 struct RunOptions {
   /// The time limit, capped at 100 years. Unlimited by default.
   std::optional<std::chrono::milliseconds> timeout{};
-#ifdef __cpp_lib_jthread
-  /// Lets another thread cancel the command through `std::stop_source::request_stop`. Absent if
-  /// the standard library has no `std::stop_token`, as libc++ before version 20.
+  /// Lets another thread cancel the command through `std::stop_source::request_stop`.
   std::stop_token stop{};
-#endif
   /// The time that Terraform has after SIGINT to save its state and release its lock, or to destroy
   /// what a test has created. After that, it is killed together with its child processes.
   std::chrono::milliseconds grace = std::chrono::minutes(10);

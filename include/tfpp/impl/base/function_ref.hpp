@@ -21,11 +21,13 @@ class FunctionRef<Result(Arguments...)> {
       : function_(&function), call_(&call<std::remove_reference_t<F>>) {}
   // NOLINTEND(google-explicit-constructor,bugprone-forwarding-reference-overload)
 
+  // NOLINTNEXTLINE(performance-unnecessary-value-param): the signature decides.
   Result operator()(Arguments... arguments) const { return call_(function_, arguments...); }
 
  private:
   template <class F>
   static Result call(const void* function, Arguments... arguments) {
+    // NOLINTNEXTLINE(performance-unnecessary-value-param): the signature decides.
     return static_cast<Result>((*const_cast<F*>(static_cast<const F*>(function)))(arguments...));
   }
 

@@ -119,7 +119,7 @@ class LeanEntries {
 template <class Key>
 class LeanSet : public LeanEntries<Key, const Key> {
  public:
-  auto insert(typename LeanEntries<Key, const Key>::Sought key) {
+  auto insert(LeanEntries<Key, const Key>::Sought key) {
     auto at = this->place_for(key);
     if (at.second) at.first = this->adopt(at.first.place, new Key(key));
     return at;
@@ -139,7 +139,7 @@ struct LeanEntry {
 template <class Key, class Value>
 class LeanMap : public LeanEntries<Key, LeanEntry<Key, Value>> {
   using Entry = LeanEntry<Key, Value>;
-  using Sought = typename LeanEntries<Key, Entry>::Sought;
+  using Sought = LeanEntries<Key, Entry>::Sought;
 
  public:
   /// Keeps the earlier value if the key has one.
@@ -160,13 +160,13 @@ class LeanMap : public LeanEntries<Key, LeanEntry<Key, Value>> {
 template <class Key, class Value>
 class LeanMultimap : public LeanEntries<Key, LeanEntry<Key, Value>> {
   using Entry = LeanEntry<Key, Value>;
-  using Sought = typename LeanEntries<Key, Entry>::Sought;
+  using Sought = LeanEntries<Key, Entry>::Sought;
 
  public:
   /// The entries with one key.
   struct Range {
-    typename LeanEntries<Key, Entry>::Iterator first;
-    typename LeanEntries<Key, Entry>::Iterator second;
+    LeanEntries<Key, Entry>::Iterator first;
+    LeanEntries<Key, Entry>::Iterator second;
   };
   [[nodiscard]] Range equal_range(Sought key) const {
     return {this->lower_bound(key), this->upper_bound(key)};

@@ -35,7 +35,7 @@ inline std::string called_folder(const std::string& from, std::string_view sourc
 
 /// Returns false for most files that call no local module, so that they need not be parsed.
 inline bool may_call_local_module(std::string_view text) noexcept {
-  const auto has = [&](std::string_view part) { return text.find(part) != std::string_view::npos; };
+  const auto has = [&](std::string_view part) { return text.contains(part); };
   return has(grammar::module_block.name) && (has("\"./") || has("\"../") || has(".\\"));
 }
 

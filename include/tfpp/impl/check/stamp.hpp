@@ -67,7 +67,7 @@ std::shared_ptr<const T> recall(const Memo& memo, Stamp stamp, const Arguments&.
 }
 
 inline void forget(const Memo& memo) {
-  const std::lock_guard lock(memo_mutex());
+  const std::scoped_lock lock(memo_mutex());
   memo.content = Opaque();
 }
 

@@ -34,15 +34,14 @@ inline std::string copied_text(const std::string& path) {
 /// Recognizes a state by the members that it starts with.
 inline bool is_state_text(std::string_view text) noexcept {
   const std::string_view start = text.substr(0, 300);
-  return start.starts_with('{') && start.find("\"serial\"") != std::string_view::npos &&
-         start.find("\"lineage\"") != std::string_view::npos;
+  return start.starts_with('{') && start.contains("\"serial\"") && start.contains("\"lineage\"");
 }
 
 /// Returns whether the entry `name` at `path` is a state, a backup of one, or Terraform's directory
 /// of states. States hold secrets, and a copy would replace the saved root's own state.
 inline bool is_state(std::string_view name, const std::string& path) {
   if (FileName(name).suffixes != nullptr) return false;
-  if (name.find(".tfstate") == std::string_view::npos) {
+  if (!name.contains(".tfstate")) {
     int error = 0;
     return system::type_of(path) == system::FileType::regular &&
            is_state_text(read_start(path, error));
@@ -52,8 +51,7 @@ inline bool is_state(std::string_view name, const std::string& path) {
   for (const std::string_view suffix : {".tfstate", ".backup", ".tfstate.lock.info"})
     if (name.ends_with(suffix)) return true;
   const std::string text = copied_text(path);
-  return text.find("\"lineage\"") != std::string::npos ||
-         text.find("\"terraform_version\"") != std::string::npos;
+  return text.contains("\"lineage\"") || text.contains("\"terraform_version\"");
 }
 
 /// Returns the permissions of the group and of others, if they may not `use` the file.

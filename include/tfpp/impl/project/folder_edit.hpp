@@ -90,8 +90,7 @@ class FolderEdit : public Watch {
   static constexpr std::string_view main_file = "main.tf.json";
 
   static bool is_configuration(const std::string& name) {
-    return !name.starts_with('.') && name.find('/') == std::string::npos &&
-           FileName(name).is_configuration();
+    return !name.starts_with('.') && !name.contains('/') && FileName(name).is_configuration();
   }
 
   [[nodiscard]] Document loaded(const std::string& name, const std::string& text) const {

@@ -15,7 +15,7 @@ int main() try {
     typed = tfpp::to_json(with_generated_class(row));
     return row;
   });
-  if (typed.find("[for v2 in ") == std::string::npos) {
+  if (!typed.contains("[for v2 in ")) {
     std::fputs(typed.c_str(), stderr);
     return 1;
   }

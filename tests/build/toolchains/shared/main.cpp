@@ -117,9 +117,9 @@ void print_dynamic_blocks(Nesting nest) {
     const Dynamic outer = Dynamic("rule").for_each(var("xs")).content(
         [&](Body& body, const Iterator& rule) { nest(body, rule.value); });
     const std::string text = to_json(Document().add(Resource("a_b", "c").dynamic(outer)));
-    std::cout << (text.find("rule2.value") != std::string::npos ? "renamed" : text) << '\n';
+    std::cout << (text.contains("rule2.value") ? "renamed" : text) << '\n';
   } catch (const Error& error) {
-    const bool has_remedy = std::string(error.what()).find("name") != std::string::npos;
+    const bool has_remedy = std::string(error.what()).contains("name");
     std::cout << (has_remedy ? "refused" : error.what()) << '\n';
   }
 }

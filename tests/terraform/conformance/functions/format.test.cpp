@@ -44,7 +44,7 @@ std::string some_value(Random& random, char letter) {
   if (letter == '?') return std::string(random.pick(others));
   if (letter == 't') return std::string(random.pick(flags));
   if (letter == 's' || letter == 'q') return native_string(hostile_text(random, 4));
-  const bool is_whole = std::string_view("bdoxX").find(letter) != std::string_view::npos;
+  const bool is_whole = std::string_view("bdoxX").contains(letter);
   return std::string(is_whole || random.flip() ? random.pick(wholes) : random.pick(fractions));
 }
 

@@ -31,9 +31,7 @@ tfpp::Diagnostics found_in(const std::string& root, const std::string& manifest,
                 {".terraform/modules/m/main.tf", "variable \"cidr\" {}\nlocals { unused = 1 }"}});
   return check_folder_fully(files, {.lint = true});
 }
-bool has(const std::string& text, std::string_view part) {
-  return text.find(part) != std::string::npos;
-}
+bool has(const std::string& text, std::string_view part) { return text.contains(part); }
 
 BOOST_AUTO_TEST_SUITE(check_manifest)
 

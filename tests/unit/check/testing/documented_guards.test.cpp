@@ -64,7 +64,7 @@ std::set<std::string> guards_in(const std::string& text) {
         if (c == ',' && depth == 0 && subjects != 0) --subjects;
       }
       // The tables of predicates have only the names of parameters.
-      if (rest.find('(') != std::string::npos) out.insert(without_spaces(name + ":" += rest));
+      if (rest.contains('(')) out.insert(without_spaces(name + ":" += rest));
     }
   }
   return out;

@@ -47,9 +47,7 @@ BOOST_AUTO_TEST_CASE(an_error_does_not_quote_the_text_of_an_expression) {
   for (const std::string& message :
        {rejection([&] { return boost::json::value_from(block.get("password")); }),
         rejection([&] { return block.get("password").as_string(); })})
-    BOOST_TEST((message.find("expression") != std::string::npos &&
-                message.find("hunter22") == std::string::npos),
-               message);
+    BOOST_TEST((message.contains("expression") && !message.contains("hunter22")), message);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -41,7 +41,7 @@ std::string once(const std::string& content) {
   return R"({"for_each":[0],"iterator":"tfpp_once","content":)" + content + "}";
 }
 
-bool has_form(const std::string& json) { return json.find("tfpp_once") != std::string::npos; }
+bool has_form(const std::string& json) { return json.contains("tfpp_once"); }
 
 Schemas schemas_with(const std::string& type, const std::string& block) {
   return *parse_schemas(R"({"format_version":"1.0","provider_schemas":{"hashicorp/)" +

@@ -80,7 +80,7 @@ BOOST_AUTO_TEST_CASE(an_empty_list_or_null_counts_as_a_guess) {
   emptied.edit<Resource>("t_r.a", [](Resource& a) {
     a.set_in("disk[0]", std::nullopt).set_in("disk[0]", std::nullopt);
   });
-  BOOST_TEST((to_hcl(emptied).find("disk") == std::string::npos || !guesses(emptied).empty()));
+  BOOST_TEST((!to_hcl(emptied).contains("disk") || !guesses(emptied).empty()));
   BOOST_TEST(guesses(*load(R"({"resource": {"aws_security_group": {"a": {"ingress": []}}}})")) ==
              "");
 }

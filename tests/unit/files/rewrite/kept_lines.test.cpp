@@ -90,7 +90,7 @@ BOOST_AUTO_TEST_CASE(a_heredoc_with_strip_markers_keeps_its_other_lines) {
         "<<-EOT\n    replicas: 2\n    %{~if local.tls~}\n    port: 443\n    %{~endif~}\n\n  EOT",
         "<<EOT\nreplicas: 2\n%{~if local.tls}\nport: 443\n%{~endif}\nEOT"}) {
     const std::string text = file_with(value);
-    const std::string indent = text.find("<<-") == std::string::npos ? "" : "    ";
+    const std::string indent = !text.contains("<<-") ? "" : "    ";
     check_change(text, "replicas: 2\n", "replicas: 2\n" + indent + "zone: ${var.a}\n");
     check_change(text, "443\n", "443\n" + indent + "host: a\n");
     check_change(text, "local.tls", "x == 1");

@@ -16,9 +16,7 @@ std::string report(const std::string& before, const std::string& after) {
   return diff(load(before, {.name = "a.tf"}).value(), load(after, {.name = "a.tf"}).value()).text();
 }
 
-bool has(const std::string& text, const std::string& part) {
-  return text.find(part) != std::string::npos;
-}
+bool has(const std::string& text, const std::string& part) { return text.contains(part); }
 
 std::string resource(const std::string& type_and_name, const std::string& body = "a = 1") {
   return "resource " + type_and_name + " {\n" + body + "\n}\n";

@@ -44,9 +44,7 @@ std::string inside(const std::string& before, const std::string& after) {
   return indented(between(before, after), 8);
 }
 
-bool has(const std::string& text, std::string_view part) {
-  return text.find(part) != std::string::npos;
-}
+bool has(const std::string& text, std::string_view part) { return text.contains(part); }
 
 BOOST_AUTO_TEST_SUITE(diff_report)
 

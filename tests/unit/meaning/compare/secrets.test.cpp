@@ -175,7 +175,7 @@ BOOST_AUTO_TEST_CASE(a_literal_that_a_secret_replaces_is_hidden) {
       const std::string literal = version(value, "\"quince\"");
       for (const std::string& text :
            {printed(literal, version(value, secret)), printed(version(value, secret), literal)})
-        BOOST_TEST((!text.empty() && text.find("quince") == std::string::npos), text);
+        BOOST_TEST((!text.empty() && !text.contains("quince")), text);
     }
   }
   BOOST_TEST(printed(version("@", "\"a\""), version("@", "var.other")).find("\"a\" -> var.other") !=
@@ -221,7 +221,7 @@ BOOST_AUTO_TEST_CASE(a_secret_shows_only_its_name_policy_tags_and_references) {
 BOOST_AUTO_TEST_CASE(a_printed_change_hides_what_the_report_hides) {
   const std::string text = printed("resource azurerm_key_vault_secret r { value = \"quince\" }",
                                    "resource azurerm_key_vault_secret r { value = \"quinces\" }");
-  BOOST_TEST((!text.empty() && text.find("quince") == std::string::npos), text);
+  BOOST_TEST((!text.empty() && !text.contains("quince")), text);
 }
 
 BOOST_AUTO_TEST_CASE(a_shared_change_quotes_no_hidden_value) {

@@ -31,9 +31,7 @@ std::string report(const std::string& before, const std::string& after) {
   return diff(load(before, {.name = "a.tf"}).value(), load(after, {.name = "a.tf"}).value()).text();
 }
 
-bool has(const std::string& text, const std::string& part) {
-  return text.find(part) != std::string::npos;
-}
+bool has(const std::string& text, const std::string& part) { return text.contains(part); }
 
 const std::string ten = "t.r0, t.r1, t.r2, t.r3, t.r4, t.r5, t.r6, t.r7, t.r8, t.r9\n";
 

@@ -24,9 +24,7 @@ using namespace tfpp;
 Document two() { return Document().add(Resource("t_x", "a"), Resource("t_x", "b")); }
 
 auto says(std::string_view part) {
-  return [part](const Error& error) {
-    return std::string_view(error.what()).find(part) != std::string_view::npos;
-  };
+  return [part](const Error& error) { return std::string_view(error.what()).contains(part); };
 }
 
 BOOST_AUTO_TEST_SUITE(edit_callbacks)

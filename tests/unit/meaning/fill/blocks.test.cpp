@@ -16,9 +16,7 @@ namespace rendered_blocks_tests {
 using namespace tfpp;
 using namespace tfpp_test;
 
-bool has(const std::string& text, const std::string& part) {
-  return text.find(part) != std::string::npos;
-}
+bool has(const std::string& text, const std::string& part) { return text.contains(part); }
 
 BOOST_AUTO_TEST_SUITE(rendered_blocks)
 

@@ -131,7 +131,7 @@ BOOST_AUTO_TEST_CASE(merge_stays_where_null_would_differ_from_an_empty_map) {
       resource "a_b" "first" { tags = local.tags }
       )" + use,
                                           Object());
-    return text.find("merge(") != std::string::npos;
+    return text.contains("merge(");
   };
   BOOST_TEST(!keeps_merge(""));
   BOOST_TEST(keeps_merge(R"(resource "a_b" "r" { x = lookup(local.tags, "a", 1) })"));

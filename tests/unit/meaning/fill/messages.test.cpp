@@ -31,9 +31,7 @@ BOOST_AUTO_TEST_CASE(check_says_that_a_line_is_one_of_the_rendered_text) {
       load("output \"o\" { value = local.y }\nlocals { x = 1 }", {.name = "own.tf"}).value();
   mixed.add(render_template(model(), {{"name", "a"}}));
   const std::string own = check(mixed).text();
-  BOOST_TEST(
-      (own.find("output.o") != std::string::npos && own.find("rendered") == std::string::npos),
-      own);
+  BOOST_TEST((own.contains("output.o") && !own.contains("rendered")), own);
 }
 
 BOOST_AUTO_TEST_CASE(a_failed_test_names_the_template) {

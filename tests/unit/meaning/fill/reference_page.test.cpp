@@ -26,9 +26,7 @@ struct Example {
   bool throws = false;
 };
 
-bool has(const std::string& text, const std::string& part) {
-  return text.find(part) != std::string::npos;
-}
+bool has(const std::string& text, const std::string& part) { return text.contains(part); }
 
 Lines split(const std::string& text, const std::string& separator) {
   Lines parts;

@@ -109,9 +109,7 @@ std::vector<std::string> errors_for(const Input& input, bool only_results = fals
   return errors;
 }
 
-bool has(const std::string& text, const std::string& part) {
-  return text.find(part) != std::string::npos;
-}
+bool has(const std::string& text, const std::string& part) { return text.contains(part); }
 
 BOOST_AUTO_TEST_SUITE(rendered_secrets)
 

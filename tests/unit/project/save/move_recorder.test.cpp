@@ -462,8 +462,7 @@ BOOST_AUTO_TEST_CASE(a_state_under_any_name_is_neither_shown_nor_removed) {
   named().save(out.path() / "in");
   out.write({{"src/prod.json", state("hunter")}});
   const std::string message = named().is_current(out.path() / "in").message();
-  BOOST_TEST((says(message, {"prod.json"}) && message.find("hunter") == std::string::npos),
-             message);
+  BOOST_TEST((says(message, {"prod.json"}) && !message.contains("hunter")), message);
   const SaveReport dropped = Project().file("b", "").save(out.path() / "in");
   BOOST_TEST(dropped.removed.empty());
   BOOST_TEST(says(dropped.text(), {"a/prod.json", "stays"}));

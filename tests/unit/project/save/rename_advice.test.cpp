@@ -39,9 +39,7 @@ std::string advice(const Project& before, const Project& after,
   return refusal(after, out, options);
 }
 
-bool lacks(const std::string& text, const char* part) {
-  return text.find(part) == std::string::npos;
-}
+bool lacks(const std::string& text, const char* part) { return !text.contains(part); }
 
 Resource certificate(const std::string& label, const std::string& name, int days) {
   return Resource("t_a", label).set("triggers", {{"name", name}, {"days", days}});

@@ -40,7 +40,7 @@ Project two(const std::string& first, const std::string& second) {
 std::string verdict(const Project& project, std::optional<Target> target = {}) {
   std::string rules;
   for (const Diagnostic& each : check(project, {.target = target}))
-    if (each.rule.find("state") != std::string::npos) rules += each.rule;
+    if (each.rule.contains("state")) rules += each.rule;
   return rules;
 }
 

@@ -25,7 +25,7 @@ class Recorder {
   }
   [[nodiscard]] bool has_run() const { return std::filesystem::exists(program_.folder() / "seen"); }
   [[nodiscard]] bool saw(const std::string& text) const {
-    return tfpp_test::read_file(program_.folder() / "seen").find(text) != std::string::npos;
+    return tfpp_test::read_file(program_.folder() / "seen").contains(text);
   }
 
  private:
@@ -33,7 +33,7 @@ class Recorder {
 };
 
 bool mentions(const Diagnostics& diagnostics, const std::string& text) {
-  return diagnostics.text().find(text) != std::string::npos;
+  return diagnostics.text().contains(text);
 }
 
 BOOST_AUTO_TEST_SUITE(terraform_environment)

@@ -41,9 +41,7 @@ std::string message_of(const Call& call) {
   return "nothing was thrown";
 }
 
-bool has(const std::string& text, const std::string& part) {
-  return text.find(part) != std::string::npos;
-}
+bool has(const std::string& text, const std::string& part) { return text.contains(part); }
 
 BOOST_AUTO_TEST_SUITE(terraform_verdicts)
 

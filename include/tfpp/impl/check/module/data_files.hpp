@@ -114,8 +114,7 @@ class ModuleDataFiles {
   }
 
   [[nodiscard]] bool is_distributed(std::string_view path) const {
-    if (root_.empty() || path.find('\0') != std::string_view::npos || is_absolute(path))
-      return false;
+    if (root_.empty() || path.contains('\0') || is_absolute(path)) return false;
     return !leads_through_init(path) || is_in_installed_module(path);
   }
 

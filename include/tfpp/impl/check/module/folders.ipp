@@ -70,7 +70,7 @@ TFPP_INLINE std::string ModuleFolders::written_path_of(const std::string& from,
 
 TFPP_INLINE std::string ModuleFolders::path_of(const std::string& from, std::string_view source) {
   std::string path = written_path_of(from, source);
-  if (source.find("..") == std::string_view::npos) return path;
+  if (!source.contains("..")) return path;
   // Terraform resolves the links in `from` before it applies `..`.
   const std::string real = identity_of(
       PathText((filesystem_path(identity_of(from)) / filesystem_path(local_source_path(source)))

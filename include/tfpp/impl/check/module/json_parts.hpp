@@ -99,14 +99,14 @@ class JsonParts {
     if (!json.is_object()) return evaluate_value(json, constants).value;
     std::vector<EvaluatedValue::Member> members;
     for (const ObjectMember& member : json.members()) {
-      if (member.name.find(marker) != std::string_view::npos) return {};
+      if (member.name.contains(marker)) return {};
       members.push_back({std::string(member.name), value_of(member.value)});
     }
     return EvaluatedValue::object(std::move(members));
   }
 
   [[nodiscard]] EvaluatedValue value_of(std::string_view text) const {
-    if (text.find(marker) == std::string_view::npos) return EvaluatedValue::string(text);
+    if (!text.contains(marker)) return EvaluatedValue::string(text);
     TextParts parts;
     for (std::size_t at = 0; (at = text.find(marker)) != std::string_view::npos;) {
       parts.add(text.substr(0, at));

@@ -44,7 +44,7 @@ TFPP_INLINE std::string ModuleManifest::read(const std::string& path) {
     std::string key = string_in(module, "Key");
     Entry entry{string_in(module, "Source"), string_in(module, "Version"),
                 string_in(module, "Dir")};
-    if (entry.directory.empty() || entry.directory.find('\0') != std::string::npos)
+    if (entry.directory.empty() || entry.directory.contains('\0'))
       return "an entry has no valid \"Dir\"";
     if (!entry.version.empty() && !is_version(entry.version))
       return "an entry has an invalid \"Version\"";

@@ -189,8 +189,7 @@ class NullSearch {
         // A group that takes no part in a match is null.
         if (sought && node.text().starts_with("regex"))
           return parts.empty() || parts[0].kind() != SyntaxKind::text ||
-                 parts[0].text().find(")?") != std::string_view::npos ||
-                 parts[0].text().find('|') != std::string_view::npos;
+                 parts[0].text().contains(")?") || parts[0].text().contains('|');
         if (sought) return in_any(0, node.text() == "zipmap" ? "" : sought);
         if (node.text() == "one") return true;
         if (node.text() == "lookup" || node.text() == "element")

@@ -38,8 +38,8 @@ class PlanKnowledge {
       if (node.kind() == SyntaxKind::reference && !loop_names.contains(node.text()) &&
           !is_known(ReferenceSteps(node), depth))
         return false;
-      if (node.kind() == SyntaxKind::call && (function_traits(node.text()).is_impure ||
-                                              node.text().find("::") != std::string_view::npos))
+      if (node.kind() == SyntaxKind::call &&
+          (function_traits(node.text()).is_impure || node.text().contains("::")))
         return false;
       for (const SyntaxNode child : node) {
         if (child.kind() == SyntaxKind::name) loop_names.insert(child.text());
@@ -115,9 +115,8 @@ class PlanKnowledge {
       return text.find_first_not_of("0123456789+-.eEpPInfi") == std::string_view::npos;
     if (!type.is(EvaluatedKind::boolean)) return true;
     constexpr std::string_view spellings[] = {"true", "false", "1", "0"};
-    return std::any_of(std::begin(spellings), std::end(spellings), [&](std::string_view spelling) {
-      return spelling.find(text) != std::string_view::npos;
-    });
+    return std::any_of(std::begin(spellings), std::end(spellings),
+                       [&](std::string_view spelling) { return spelling.contains(text); });
   }
 
   ModuleScope& scope_;

@@ -196,7 +196,7 @@ class CallFlowCheck final : private CertainValues {
   /// A quick test that is never false for an expression with a reference to one of the roots.
   static bool may_read(const ValueReader& value, std::string_view root, std::string_view other) {
     const std::string_view text = text_in(value);
-    return text.find(root) != std::string_view::npos || text.find(other) != std::string_view::npos;
+    return text.contains(root) || text.contains(other);
   }
 
   void check_resource(ModuleInstance& module, const BlockView& block) {

@@ -107,8 +107,7 @@ class LikelyMistakeCheck : public RuleCheck {
     const std::string_view type = block.label(0);
     const std::string_view name = block.label(1);
     const bool is_provider_named = block.get("provider").exists();
-    if (is_provider_named || name.find('_') == std::string_view::npos || is_in_use(type, true))
-      return;
+    if (is_provider_named || !name.contains('_') || is_in_use(type, true)) return;
     const bool is_alike = provider_part(name) == provider_part(type);
     if (is_alike || is_utility_provider(provider_part(type)) ||
         !is_in_use(provider_part(name), false))
@@ -144,7 +143,7 @@ class LikelyMistakeCheck : public RuleCheck {
     while (steps.is_key(end)) ++end;
     if (!steps.is_whole() || end != steps.size()) return;
     const std::string_view part =
-        last_name(expression.position.path).find("arn") != std::string_view::npos ? "arn" : "id";
+        last_name(expression.position.path).contains("arn") ? "arn" : "id";
     problems_.add(
         {rules::whole_object,
          joined(

@@ -69,7 +69,7 @@ class ReferenceTextCheck : public RuleCheck {
 
   /// Warns if the whole string looks like a reference: `"aws_vpc.main.id"`.
   void check_plain(const DocumentPart& part, std::string_view text) {
-    if (text.size() > longest || text.find('.') == std::string_view::npos ||
+    if (text.size() > longest || !text.contains('.') ||
         text.find_first_of(" \t\n/:${") != std::string_view::npos)
       return;
     const ParsedSyntax parsed = parse_expression(text);
@@ -108,7 +108,7 @@ class ReferenceTextCheck : public RuleCheck {
   [[nodiscard]] bool is_terraform_in_json(std::string_view escaped) const {
     std::string text(escaped);
     while (!is_terraform(text)) {
-      if (text.find('\\') == std::string::npos) return false;
+      if (!text.contains('\\')) return false;
       const std::string quoted = joined({"\"", text, "\""});
       if (check_json_string(quoted).error != StringError::none) return false;
       text = decode_json_string(quoted);
@@ -118,7 +118,7 @@ class ReferenceTextCheck : public RuleCheck {
 
   /// Returns whether `text` is an expression with references, all of which are Terraform's.
   [[nodiscard]] bool is_terraform(std::string_view text) const {
-    if (text.find('.') == std::string_view::npos) return false;
+    if (!text.contains('.')) return false;
     const ParsedSyntax parsed = parse_expression(text);
     if (!parsed.ok()) return false;
     bool refers = false;
@@ -149,7 +149,7 @@ class ReferenceTextCheck : public RuleCheck {
         return name == "workspace";
       default:
         return is_declared(address) || lacks_only_type(address) ||
-               (address.type.find('_') != std::string::npos &&
+               (address.type.contains('_') &&
                 providers_.contains(std::string(implied_local_name(address.type))));
     }
   }

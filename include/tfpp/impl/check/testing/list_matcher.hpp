@@ -74,7 +74,7 @@ class ListRule final : public MatcherRule {
     std::vector<EvaluatedValue> named;
     return place.form() == Found::text && Access::wanted(expected) == Wanted::string &&
            name_values_of({expected}, named) &&
-           place.primitive().as_string().find(named[0].as_string()) != std::string::npos;
+           place.primitive().as_string().contains(named[0].as_string());
   }
 
   void match_together(const std::vector<TestedValue>& found, const TestedValue& place,

@@ -66,8 +66,7 @@ class Rereading {
     const auto is_covered = [&](const TestedValue::Member& one) {
       return matches_glob(name, one.name);
     };
-    if (name.find('*') != std::string_view::npos &&
-        std::ranges::any_of(parent.members(), is_covered) &&
+    if (name.contains('*') && std::ranges::any_of(parent.members(), is_covered) &&
         assumes("a key has no wildcards; name each key, or use satisfies"))
       return taken({name, parent.unknown("any key")});
     for (TestedValue::Member& other : parent.members()) {

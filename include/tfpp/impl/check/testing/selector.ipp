@@ -60,7 +60,7 @@ TFPP_INLINE std::string Selector::problem() const {
                            parent->name, " blocks, and name it in a path"});
   }
   if (row == nullptr && type_ != "local") return {};
-  if (row == grammar::provider_block && name_.find('/') != std::string::npos)
+  if (row == grammar::provider_block && name_.contains('/'))
     return invalid("is a source address; write the local name");
   if (name_.ends_with(']')) return invalid("has an instance key; omit it, or test a plan");
   const std::size_t most =

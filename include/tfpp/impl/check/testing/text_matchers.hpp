@@ -55,9 +55,7 @@ class SubstringRule final : public MatcherRule {
 
   [[nodiscard]] Wanted wanted() const override { return Wanted::text; }
   void match(const TestedValue& place, MatchRecord& record) const override {
-    const auto has_it = [&](const std::string& text) {
-      return text.find(part_) != std::string::npos;
-    };
+    const auto has_it = [&](const std::string& text) { return text.contains(part_); };
     if (place.form() == Found::text && has_it(place.primitive().as_string())) return;
     const std::optional<OpenText> known = place.open_text();
     if (!known || std::none_of(known->pieces.begin(), known->pieces.end(), has_it))
@@ -104,9 +102,7 @@ class RegexRule final : public MatcherRule {
   [[nodiscard]] bool is_in(const std::string& text) const {
     return boost::regex_search(text, regex_);
   }
-  [[nodiscard]] bool has(std::string_view part) const noexcept {
-    return pattern_.find(part) != std::string::npos;
-  }
+  [[nodiscard]] bool has(std::string_view part) const noexcept { return pattern_.contains(part); }
 
   void match_text(const TestedValue& place, MatchRecord& record) const {
     const std::string& text = place.primitive().as_string();
@@ -146,7 +142,7 @@ class RegexRule final : public MatcherRule {
     std::erase(plain, '\\');
     const std::vector<Reference> all = references(place.reader().as_expr());
     return std::any_of(all.begin(), all.end(), [&](const Reference& reference) {
-      return plain.find(reference.address.text()) != std::string::npos;
+      return plain.contains(reference.address.text());
     });
   }
 

@@ -23,8 +23,7 @@ TFPP_INLINE Lifecycle& Lifecycle::ignore_changes(std::initializer_list<ValueView
   // Without a dot, the new argument need not be looked up again.
   for (const ValueView& attribute : attributes) {
     const std::string_view* const text = attribute.as_text();
-    if (text == nullptr || text->find('.') != std::string_view::npos)
-      return ignore_changes(ValueView(all), where);
+    if (text == nullptr || text->contains('.')) return ignore_changes(ValueView(all), where);
   }
   return detail::with_collection(*this, "ignore_changes", all, where);
 }

@@ -26,7 +26,7 @@ inline bool covers(ValueRef whole, ValueRef part) {
 /// Returns whether an expression, such as a call of `concat`, spells out `part`.
 inline bool spells_out(ValueRef expression, ValueRef part) {
   return expression.is_expression() &&
-         expression.text().find(to_native(ValueView(Stored{part}))) != std::string_view::npos;
+         expression.text().contains(to_native(ValueView(Stored{part})));
 }
 
 /// Moves `at` around `parts` to a match, and returns whether there is one. Starting at the last

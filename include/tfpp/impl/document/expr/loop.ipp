@@ -15,7 +15,7 @@
 namespace tfpp::detail {
 
 TFPP_INLINE bool names_variable(std::string_view text, Lexer::Start start, std::string_view name) {
-  if (text.find(name) == std::string_view::npos) return false;
+  if (!text.contains(name)) return false;
   Lexer lexer(text, start);
   TokenType before = TokenType::end;
   for (Token token = lexer.next(); token.type != TokenType::end;) {

@@ -66,8 +66,7 @@ TFPP_INLINE Expr to_expr(const SyntaxTree& tree, bool is_template) {
 }
 
 inline Expr with_suspected_each(Expr e) {
-  if (e.view().text.find("each.") != std::string_view::npos)
-    ExprWriter::text(e).add_flags(Suspect::iterator);
+  if (e.view().text.contains("each.")) ExprWriter::text(e).add_flags(Suspect::iterator);
   return e;
 }
 

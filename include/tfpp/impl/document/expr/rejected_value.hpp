@@ -56,10 +56,12 @@ inline constexpr MemberWithoutValue member_without_value{};
 /// nlohmann::json does.
 #if TFPP_REEVALUATES_INITIALIZERS
 // An error in the member's own file would always be fatal, so only the evaluation at a use fails.
+// A failure inside a type trait would turn the lambda that asks into an immediate function.
 template <bool>
 consteval const char* an_object_member_needs_a_key_and_a_value(
     std::source_location use = std::source_location::current()) {
-  if (std::string_view(use.file_name()).ends_with("value_view.hpp")) return nullptr;
+  const std::string_view file = use.file_name();
+  if (file.ends_with("value_view.hpp") || file.contains("type_traits")) return nullptr;
   throw Error(R"(write {"key", value}; for a list, write List{"a", "b"})");
 }
 #else

@@ -48,8 +48,7 @@ inline bool has_stray_dollar(std::string_view format) noexcept {
   for (std::size_t at = 0; (at = format.find("${}", at)) != std::string_view::npos; ++at) {
     const std::size_t word =
         format.substr(0, at).find_last_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ") + 1;
-    const bool continues_name =
-        word != 0 && std::string_view("-_.").find(format[word - 1]) != std::string_view::npos;
+    const bool continues_name = word != 0 && std::string_view("-_.").contains(format[word - 1]);
     if (at == word || at > word + 2 || continues_name) return true;
   }
   return false;

@@ -18,7 +18,7 @@ namespace detail {
 
 /// Returns whether a `~` at either end of a template could strip spaces from adjacent text.
 inline bool strips_neighbors(std::string_view text) noexcept {
-  if (text.find('~') == std::string_view::npos) return false;
+  if (!text.contains('~')) return false;
   text.remove_prefix(leading_space(text));
   if (text.starts_with("${~") || text.starts_with("%{~")) return true;
   const std::size_t last = text.rfind("~}");

@@ -26,8 +26,7 @@ TFPP_INLINE text::ShortText sorted_type(std::string_view text) {
 
 TFPP_INLINE bool same_type(std::string_view a, std::string_view b) {
   if (a == b) return true;
-  return a.size() == b.size() && a.find('{') != std::string_view::npos &&
-         sorted_type(a).view() == sorted_type(b).view();
+  return a.size() == b.size() && a.contains('{') && sorted_type(a).view() == sorted_type(b).view();
 }
 
 }  // namespace detail

@@ -239,6 +239,7 @@ class BodyStore : public ExpressionOperators {
 
 /// Gives access to the members that the block classes hide.
 inline BodyStore& store_of(BodyStore& block) noexcept { return block; }
+// NOLINTNEXTLINE(bugprone-return-const-ref-from-parameter): the caller keeps the block.
 inline const BodyStore& store_of(const BodyStore& block) noexcept { return block; }
 
 }  // namespace tfpp::detail

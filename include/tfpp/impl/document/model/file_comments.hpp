@@ -81,8 +81,8 @@ inline void add_comment_between(Document& document, CommentRef comment, Attachme
 
 /// Returns whether `lines` are consecutive whole lines of `text`.
 inline bool has_whole_lines(std::string_view text, std::string_view lines) {
-  if (text.find(lines) == std::string_view::npos) return false;
-  return joined({"\n", text, "\n"}).find(joined({"\n", lines, "\n"})) != std::string::npos;
+  if (!text.contains(lines)) return false;
+  return joined({"\n", text, "\n"}).contains(joined({"\n", lines, "\n"}));
 }
 
 /// Returns whether `document` already has `comment` in a header. JSON joins all headers into one.

@@ -55,7 +55,7 @@ class LoadRecord {
     return hash;
   }
 
-  TapeShare shares_[2];
+  TapeShare shares_[2];  // NOLINT(modernize-use-default-member-init)
   Items blocks_;
   Items header_;
   std::uint64_t entries_;

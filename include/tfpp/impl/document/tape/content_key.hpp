@@ -68,9 +68,7 @@ inline std::string joined_content(const PlainArray<NamedContent>& parts) {
 
 /// Returns the text of a number without the zeros that end its fraction.
 inline std::string_view without_final_zeros(std::string_view number) noexcept {
-  if (number.find('.') == std::string_view::npos ||
-      number.find_first_of("eE") != std::string_view::npos)
-    return number;
+  if (!number.contains('.') || number.find_first_of("eE") != std::string_view::npos) return number;
   number = number.substr(0, number.find_last_not_of('0') + 1);
   return number.substr(0, number.find_last_not_of('.') + 1);
 }

@@ -69,7 +69,7 @@ class NodeRef {
   /// Returns false if no string, expression or label in the node contains `part`. Names that are
   /// string literals are not searched.
   [[nodiscard]] bool may_hold_text(std::string_view part) const noexcept {
-    return bytes().find(part) != std::string_view::npos;
+    return bytes().contains(part);
   }
   /// Identifies the node, for example in a hash table.
   [[nodiscard]] const void* id() const noexcept { return at_; }
@@ -419,7 +419,7 @@ class Items : public NodeRange<ItemRef> {
   }
   /// See `NodeRef::may_hold_text`.
   [[nodiscard]] bool may_hold_text(std::string_view part) const noexcept {
-    return bytes().find(part) != std::string_view::npos;
+    return bytes().contains(part);
   }
   /// Returns false if no string or expression is suspect or holds a mark. This searches for one
   /// rare byte, which is several times faster than visiting the nodes.

@@ -106,14 +106,14 @@ TFPP_COLD inline std::string with_plain_line_ends(std::string_view text) {
 /// @throws Error if `text` is not valid UTF-8.
 inline void append_comment(Tape& tape, std::string_view text) {
   std::string lines;
-  if (text.find('\r') != std::string_view::npos) text = lines = with_plain_line_ends(text);
+  if (text.contains('\r')) text = lines = with_plain_line_ends(text);
   tape.append_scanned<text::json_escape>(Node{Tag::comment, 0, 0, node_size(text.size())}, text);
 }
 /// Appends a comment with an attachment. For `position`, see `CommentRef::elements_before`.
 inline void append_comment(Tape& tape, std::string_view text, Attachment attachment,
                            CommentOrigin origin = {}, std::size_t position = 0) {
   std::string lines;
-  if (origin.kind == CommentOrigin::program && text.find('\r') != std::string_view::npos)
+  if (origin.kind == CommentOrigin::program && text.contains('\r'))
     text = lines = with_plain_line_ends(text);
   const std::size_t at = tape.size();
   const auto flags = static_cast<std::uint8_t>(attachment);

@@ -35,6 +35,7 @@ TFPP_INLINE BlockView::BlockView(detail::ValueRef value, std::string_view name,
 
 TFPP_INLINE std::vector<std::string_view> BlockView::labels() const {
   std::vector<std::string_view> out;
+  out.reserve(label_count());
   for (std::size_t i = 0; i < label_count(); ++i) out.push_back(label(i));
   return out;
 }

@@ -48,7 +48,7 @@ class ImpliedProviders {
       if (role == TextRole::provider) {
         // The keys of `providers` are names in the child module.
         if (!position.is_key) add(provider_name(text).name);
-      } else if (text.find("provider::") != std::string_view::npos) {
+      } else if (text.contains("provider::")) {
         add_functions(role == TextRole::template_text ? parse_template(text)
                                                       : parse_expression(text));
       }

@@ -113,7 +113,7 @@ class TextOutline {
   }
 
   [[nodiscard]] std::size_t json_token_end(std::size_t at) const {
-    if (std::string_view("{}[]").find(text_[at]) != std::string_view::npos) return at + 1;
+    if (std::string_view("{}[]").contains(text_[at])) return at + 1;
     if (text_[at] != '"') return (std::min)(text_.find_first_of(",}]", at), text_.size());
     for (++at; at < text_.size(); ++at) {
       if (text_[at] == '"') return at + 1;

@@ -144,8 +144,7 @@ TFPP_INLINE bool ValueReader::is_raw_template() const noexcept {
 
 TFPP_INLINE std::optional<std::string> ValueReader::raw_literal() const {
   const std::string_view text = node_.text();
-  if (text.find("${") == std::string_view::npos && text.find("%{") == std::string_view::npos)
-    return std::string(text);
+  if (!text.contains("${") && !text.contains("%{")) return std::string(text);
   const ParsedSyntax parsed = parse_template(text);
   if (parsed.ok() && parsed.tree().root().kind() == SyntaxKind::text)
     return std::string(parsed.tree().root().text());

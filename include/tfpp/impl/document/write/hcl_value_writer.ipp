@@ -405,7 +405,7 @@ TFPP_INLINE void HclValueWriter::write_expression(std::string_view text) {
 
 TFPP_INLINE void HclValueWriter::write_type(std::string_view text) {
   text = modern_type(without_outer_space(text));
-  if (text.find('{') != std::string_view::npos && !keeps_layout(text)) {
+  if (text.contains('{') && !keeps_layout(text)) {
     if (const ParsedType parsed = parse_type(text); parsed.ok())
       return write_spaced(parsed.type().text());
   }
@@ -453,9 +453,8 @@ TFPP_INLINE bool HclValueWriter::write_heredoc(std::string_view source) {
 
 TFPP_INLINE void HclValueWriter::write_spaced(std::string_view expression) {
   // Even a `=` inside an expression is aligned if it is the first on its line.
-  needs_spacing_ = needs_spacing_ || has_line_break(expression) ||
-                   expression.find(" = ") != std::string_view::npos ||
-                   expression.find("/*") != std::string_view::npos;
+  needs_spacing_ = needs_spacing_ || has_line_break(expression) || expression.contains(" = ") ||
+                   expression.contains("/*");
   scratch_.clear();
   spacing_.format(expression, scratch_);
   out_.append(scratch_);

@@ -81,7 +81,7 @@ inline bool refers_to_terraform(std::string_view native, IsDeclared is_declared)
 inline std::string expression_in_literal(std::string_view text, IsDeclared is_declared) {
   std::string found;
   find_interpolation(text, [&](std::string_view inner) {
-    if (inner.find('.') == std::string_view::npos) return false;
+    if (!inner.contains('.')) return false;
     inner = inner.substr(0, inner.find_last_not_of(' ') + 1).substr(inner.find_first_not_of(' '));
     // Text that is serialized JSON has backslashes before the quotes of an expression.
     for (const char c : inner) {
@@ -120,7 +120,7 @@ inline std::string code_for(std::string_view native) {
   const AddressRoot* const root = text::is_identifier(name) ? find_address_root(word) : nullptr;
   if (root != nullptr && root->block == nullptr) return joined({word, "::", name});
   if (root != nullptr && root->names == 1) return joined({word, "(\"", name, "\")"});
-  if (native.find('"') == std::string_view::npos) return joined({"expr(\"", native, "\")"});
+  if (!native.contains('"')) return joined({"expr(\"", native, "\")"});
   return joined({"expr(R\"tf(", native, ")tf\")"});
 }
 

@@ -99,8 +99,7 @@ class BlockTranslator {
       const ArgumentRef each = at.items().argument(name);
       if (!each || !is_set_unchanged(at.row(), name, each.value()) ||
           (values_.keeps_spelling() && order[position] != name) ||
-          (own->row == grammar::removed_block &&
-           each.value().text().find('[') != std::string_view::npos))
+          (own->row == grammar::removed_block && each.value().text().contains('[')))
         return nullptr;
     }
     return own;

@@ -355,8 +355,7 @@ class ExpressionTranslator {
     std::string format;
     for (const SyntaxNode part : node) {
       if (part.kind() == SyntaxKind::text) {
-        if (part.text().empty() || part.text().find('\0') != std::string_view::npos)
-          return std::nullopt;
+        if (part.text().empty() || part.text().contains('\0')) return std::nullopt;
         for (const char c : part.text()) format.append(c == '{' || c == '}' ? 2 : 1, c);
         continue;
       }

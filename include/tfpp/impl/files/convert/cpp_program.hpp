@@ -291,7 +291,7 @@ class Program {
     for (const std::string& header : headers) out += joined({"#include <", header, ">\n"});
     if (scope.empty()) return joined({out, "\nusing namespace tfpp;\n\n", code, "\n"});
     // A namespace of that name would hide the class with `terraform::workspace`.
-    const bool hides = joined({"::", scope, "::"}).find("::terraform::") != std::string::npos;
+    const bool hides = joined({"::", scope, "::"}).contains("::terraform::");
     return joined({out, "\nnamespace ", scope, " {\nusing namespace tfpp;\n",
                    hides ? "using tfpp::terraform;\n" : "", "\n", code, "\n}\n"});
   }

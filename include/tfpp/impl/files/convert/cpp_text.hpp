@@ -92,7 +92,7 @@ inline bool is_printable(std::string_view text) {
 
 inline std::string raw_literal(std::string_view text) {
   std::string mark;
-  for (int number = 1; text.find(joined({")", mark, "\""})) != std::string_view::npos; ++number)
+  for (int number = 1; text.contains(joined({")", mark, "\""})); ++number)
     mark = joined({"tf", std::to_string(number)});
   return joined({"R\"", mark, "(", text, ")", mark, "\""});
 }
@@ -108,7 +108,7 @@ inline std::string line_literal(std::string_view text, bool is_raw) {
   std::string out;
   while (!text.empty()) {
     std::size_t size = (std::min)(text.find_first_not_of(" \n", text.find(' ')), text.size());
-    const bool is_url = text.substr(0, size).find("://") != std::string_view::npos;
+    const bool is_url = text.substr(0, size).contains("://");
     if (size > 60 && !is_url)
       size = (std::min)(text.find_first_of("/,:-_&", 8), std::size_t{40}) + 1;
     while (size < text.size() && (static_cast<unsigned char>(text[size]) & 0xC0) == 0x80) ++size;
@@ -124,12 +124,12 @@ inline std::string line_literal(std::string_view text, bool is_raw) {
 
 /// Returns a string literal, with at least one line of code for each line of text.
 inline std::string literal(std::string_view text) {
-  if (text.find('\0') != std::string_view::npos)
+  if (text.contains('\0'))
     return called("std::string_view", {string_literal(text), std::to_string(text.size())});
   const bool is_short = text.size() <= short_text && !has_line_break(text);
   const bool is_raw = !has_line_break(text) && is_printable(text) &&
                       text.find_first_of("\"\\") != std::string_view::npos &&
-                      (is_short || text.find(")\"") == std::string_view::npos);
+                      (is_short || !text.contains(")\""));
   Pieces lines;
   do {
     const std::string_view line = text.substr(0, (std::min)(text.find('\n'), text.size()) + 1);
@@ -146,8 +146,7 @@ inline std::string source_literal(std::string_view source) {
     end = (std::min)(source.find('\n', start), source.size());
     longest = (std::max)(longest, end - start);
   }
-  return has_line_break(source) && is_printable(source) && longest <= 72 &&
-                 source.find("<<") == std::string_view::npos
+  return has_line_break(source) && is_printable(source) && longest <= 72 && !source.contains("<<")
              ? group_of(raw_literal(source), open_text)
              : literal(source);
 }

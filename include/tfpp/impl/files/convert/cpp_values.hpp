@@ -103,7 +103,7 @@ class ValueTranslator {
         (keeps_spelling_ && to_expr(parsed.tree(), is_template_text).view().text != text))
       return called("raw", {json(at, reading)});
     // The builder would take this text for a placeholder of a loop variable.
-    const bool is_kept = text.find(loop_mark) != std::string_view::npos;
+    const bool is_kept = text.contains(loop_mark);
     const InnerComments comments(
         text, is_template_text ? Lexer::Start::template_text : Lexer::Start::expression);
     const std::size_t mark = scope_->mark();

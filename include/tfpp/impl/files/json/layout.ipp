@@ -39,7 +39,7 @@ TFPP_INLINE bool JsonLayout::is_named(Id id, std::string_view wanted) const {
   const JsonToken& token = name(id);
   const std::string_view spelled = slice(token.begin, token.end);
   const std::string_view inner = spelled.substr(1, spelled.size() - 2);
-  if (inner == wanted) return inner.find('\\') == std::string_view::npos;
+  if (inner == wanted) return !inner.contains('\\');
   for (const char c : inner) {
     if (c == '\\' || static_cast<unsigned char>(c) >= 0x80)
       return decode_json_string(spelled) == wanted;

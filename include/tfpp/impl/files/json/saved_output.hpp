@@ -40,7 +40,7 @@ class SavedOutput {
       return "The text is empty. The command that should have written it may have failed.";
     if (text_.starts_with("PK\3\4"))
       return "This is a saved plan, not JSON. Convert it with terraform show -json.";
-    if (text_.find('\0') != std::string_view::npos)
+    if (text_.contains('\0'))
       return "The text has zero bytes, as UTF-16 without a byte order mark does. Save it as UTF-8.";
     if (!has_object_) {
       if (text_[text_.find_first_not_of(blank)] == '[') return {};

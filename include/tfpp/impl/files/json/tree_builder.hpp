@@ -48,9 +48,7 @@ class BoostJsonBuilder final : public ValueSink {
     });
   }
   void text(std::string_view value, bool is_raw) override {
-    if (is_raw &&
-        (value.find("${") != std::string_view::npos || value.find("%{") != std::string_view::npos))
-      fail_expression_in_json();
+    if (is_raw && (value.contains("${") || value.contains("%{"))) fail_expression_in_json();
     add([&] { stack_.push_string({value.data(), value.size()}); });
   }
   void expression(ExprView /*value*/) override { fail_expression_in_json(); }
@@ -65,9 +63,7 @@ class BoostJsonBuilder final : public ValueSink {
   }
   using ValueSink::key;
   void key(std::string_view name, bool is_raw) override {
-    if (is_raw &&
-        (name.find("${") != std::string_view::npos || name.find("%{") != std::string_view::npos))
-      fail_expression_in_json();
+    if (is_raw && (name.contains("${") || name.contains("%{"))) fail_expression_in_json();
     if (!keys_.back().emplace(name).second) {
       fail({"the key \"", name,
             "\" appears twice in one object, and Boost.JSON would drop one of its values; join the "

@@ -88,8 +88,8 @@ class OpenScalar {
     if (!word_.starts_with('#') || word_.size() < 3 ||
         word_.find_first_of(" abcdefghijklmnopqrstuvwxyz123456789") != npos)
       return false;
-    return word_.ends_with('!') || word_.ends_with('?') || word_.find('/') != npos ||
-           word_ == "#NV" || (word_.size() > 3 && word_.find_first_not_of('#') == npos);
+    return word_.ends_with('!') || word_.ends_with('?') || word_.contains('/') || word_ == "#NV" ||
+           (word_.size() > 3 && word_.find_first_not_of('#') == npos);
   }
 
   /// People type `'0123` or `="0123"` to keep a spreadsheet from dropping the zero.

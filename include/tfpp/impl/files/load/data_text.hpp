@@ -107,9 +107,7 @@ class DataText final : public DataFile {
       at += skipped == 0 ? 0 : skipped - 1;
     }
     out = in_lowercase(out);
-    std::erase_if(out, [](char c) {
-      return std::string_view("_- \n?*()").find(c) != std::string_view::npos;
-    });
+    std::erase_if(out, [](char c) { return std::string_view("_- \n?*()").contains(c); });
     return out;
   }
 

@@ -23,7 +23,7 @@ TFPP_HIDDEN TFPP_NOINLINE inline const char* lasting_name(const std::string& nam
   if (name.empty()) return nullptr;
   // A static document may outlive any other static object.
   static auto* const names = new Names();
-  const std::lock_guard lock(names->mutex);
+  const std::scoped_lock lock(names->mutex);
   if (const auto known = names->all.find(name); known != names->all.end()) return known->c_str();
   if (names->bytes >= limit) return nullptr;
   names->bytes += name.size() + overhead;

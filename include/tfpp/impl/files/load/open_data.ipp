@@ -62,7 +62,7 @@ TFPP_INLINE void OpenData::throw_problems() const { data_->throw_problems(); }
 
 TFPP_INLINE SettingPlace find_setting(const std::vector<Source>& layers, const Memo& index,
                                       std::initializer_list<SettingStep> steps) {
-  const std::lock_guard lock(memo_mutex());
+  const std::scoped_lock lock(memo_mutex());
   if (index.content.empty()) {
     SettingLines lines;
     for (const Source& layer : layers) {

@@ -64,7 +64,7 @@ class SettingLines {
       for (std::size_t i = is_missing_ ? 0 : found_.size(); i-- > 0;) {
         auto part = lines_.parts_.find({found_[i], std::string(key)});
         // A member of a struct has no hyphen, and the file may spell it in another way.
-        if (part == lines_.parts_.end() && key.find('-') == std::string_view::npos)
+        if (part == lines_.parts_.end() && !key.contains('-'))
           part = lines_.parts_.find(
               {found_[i], other_spelling(key, lines_.entries_[found_[i]].is_in_table)});
         if (part != lines_.parts_.end()) parts.push_back(part->second);
@@ -112,7 +112,7 @@ class SettingLines {
     for (const auto [key, member] : value.members()) {
       const std::size_t part = add(file, key, member);
       parts_.insert({{id, std::string(key.text())}, part});
-      if (file.is_table() || key.text().find('-') != std::string_view::npos)
+      if (file.is_table() || key.text().contains('-'))
         parts_.insert({{id, other_spelling(key.text(), file.is_table())}, part});
     }
     std::size_t index = 0;

@@ -141,9 +141,8 @@ class TableData {
   }
 
   static bool has_words(const Row& row) {
-    return std::ranges::any_of(row, [](const std::string& cell) {
-      return trimmed(cell).find(' ') != std::string_view::npos;
-    });
+    return std::ranges::any_of(row,
+                               [](const std::string& cell) { return trimmed(cell).contains(' '); });
   }
 
   /// Returns whether a space follows each separator, as in a sentence or a table that was typed.

@@ -215,7 +215,7 @@ class YamlData {
   [[nodiscard]] bool swallows_item(const YamlEvent& event) const {
     const std::string_view word = event.text;
     if (event.kind != Kind::scalar || event.style != YamlEvent::Style::plain ||
-        event.line >= lines_.size() || word.find(" - ") == std::string_view::npos)
+        event.line >= lines_.size() || !word.contains(" - "))
       return false;
     const std::string_view text = file_.contents();
     const std::size_t next = offset_of(event.line + 1);
@@ -270,7 +270,7 @@ class YamlData {
     if (is_any("true", "True", "TRUE") || is_any("false", "False", "FALSE"))
       return out_.append_boolean(word, offset);
     if (is_open && text::is_json_number(word)) return out_.append_number(word, offset);
-    if (is_open && word.find(' ') == std::string::npos) return out_.append_word(word, offset);
+    if (is_open && !word.contains(' ')) return out_.append_word(word, offset);
     out_.at(offset).string(word);
   }
 
@@ -339,7 +339,7 @@ class YamlData {
   /// An unused one may be a setting that is indented wrongly, unless its key says otherwise.
   [[nodiscard]] bool exists_for_anchors(std::string_view key, std::size_t value) const {
     const bool is_set_apart = key.starts_with("x-") || key.starts_with('.') ||
-                              key.starts_with('_') || key.find("default") != std::string_view::npos;
+                              key.starts_with('_') || key.contains("default");
     const auto is_preset = [&](std::size_t node) {
       const Kind kind = events_[node].kind;
       return kind != Kind::alias && events_[node].anchor != 0 &&

@@ -65,8 +65,8 @@ inline Diagnostics without_secret_excerpts(const Diagnostics& diagnostics,
       const std::size_t begin = (std::min)(each->snippet_offset, source.size());
       const bool is_current = std::string_view(source).substr(begin).starts_with(each->snippet);
       // Another file says whether the default of an override is secret.
-      const bool has_unknown_default = (!is_current || FileName(file).is_override()) &&
-                                       each->snippet.find("default") != std::string::npos;
+      const bool has_unknown_default =
+          (!is_current || FileName(file).is_override()) && each->snippet.contains("default");
       // A file for -var-file may have any name.
       const bool is_unsure = has_unknown_default || FileName::in_any_case(file).suffixes == nullptr;
       screen_excerpt(*each,

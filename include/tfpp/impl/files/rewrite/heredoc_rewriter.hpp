@@ -73,7 +73,7 @@ class HeredocRewriter {
   /// Returns the outermost interpolations and directives of a template.
   static std::vector<TextSpan> sequences_in(std::string_view text) {
     std::vector<TextSpan> out;
-    if (text.find('{') == npos) return out;
+    if (!text.contains('{')) return out;
     int depth = 0;
     for (Lexer lexer(text, Lexer::Start::template_text); lexer.next().type != TokenType::end;) {
       const Token& token = lexer.token();
@@ -157,7 +157,7 @@ class HeredocRewriter {
     };
     const auto take_words = [&](std::string_view literal) {
       for (const char c : literal) {
-        if (c == '\n' || spaces.find(c) != npos) continue;
+        if (c == '\n' || spaces.contains(c)) continue;
         skip_spaces();
         if (at == printed.size() || printed[at++] != c) return false;
       }

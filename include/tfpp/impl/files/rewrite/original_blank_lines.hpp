@@ -69,7 +69,7 @@ class OriginalBlankLines {
   const OutlinedItem* take(ItemsByName& originals, std::string_view name) const {
     auto found = originals.find(name);
     // A scope puts prefixes before the name of a local value.
-    while (found == originals.end() && is_locals_ && name.find('_') != std::string_view::npos) {
+    while (found == originals.end() && is_locals_ && name.contains('_')) {
       name.remove_prefix(name.find('_') + 1);
       found = originals.find(name);
     }

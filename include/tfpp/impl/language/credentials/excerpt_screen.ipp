@@ -36,8 +36,7 @@ TFPP_INLINE ExcerptScreen::ExcerptScreen(std::string_view source, bool is_native
   for (std::size_t at = 0, end = 0; at < source.size(); at = end + 1) {
     end = (std::min)(source.find(is_native ? '\n' : '"', at), source.size());
     const std::string_view piece = source.substr(at, end - at);
-    const bool is_header =
-        trimmed(piece).ends_with('{') && piece.find('=') == std::string_view::npos;
+    const bool is_header = trimmed(piece).ends_with('{') && !piece.contains('=');
     std::string_view word = is_header ? trimmed(piece) : piece;
     if (is_native) word = word.substr(0, text::identifier_end(word, 0));
     if (grammar::find_block(grammar::module_file, word) != nullptr ||

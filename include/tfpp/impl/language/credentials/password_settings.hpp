@@ -153,16 +153,15 @@ class PasswordSettings {
     // The quote may instead close a string that ends with the name, or an empty value.
     const std::size_t assignment = sign.find_first_of("=:");
     if (assignment != npos && sign.find(sign.back(), assignment) != sign.size() - 1) return false;
-    if (rest.find(sign.back()) == npos) return false;
+    if (!rest.contains(sign.back())) return false;
     for (const std::string_view placeholder : {"${", "$${", "{{", "$("}) {
-      if (rest.starts_with(placeholder) && rest.find(placeholder == "$(" ? ')' : '}') != npos)
+      if (rest.starts_with(placeholder) && rest.contains(placeholder == "$(" ? ')' : '}'))
         return false;
     }
     // The path to a value in JSON, or a pattern that searches for the value.
     if (rest.starts_with("$.") || rest.starts_with("[^") || rest.starts_with("([^")) return false;
     // A shell expands variables and commands in double quotes. A hash starts like `$6$`.
-    const bool may_be_shell =
-        sign.back() == '"' && sign.find(':') == npos && !sign.starts_with(" =");
+    const bool may_be_shell = sign.back() == '"' && !sign.contains(':') && !sign.starts_with(" =");
     const bool is_hash =
         rest.size() > 2 && rest[1] >= '0' && rest[1] <= '9' && rest.find('$', 2) < 4;
     return !may_be_shell || rest.find_first_of("$`") != 0 || is_hash;
@@ -255,7 +254,7 @@ class PasswordSettings {
   void add_private_keys() {
     constexpr std::size_t longest_header = 48;
     for (std::size_t at = 0; (at = text_.find("-----BEGIN ", at)) != npos; ++at) {
-      if (text_.substr(at, longest_header).find("PRIVATE KEY") == npos) continue;
+      if (!text_.substr(at, longest_header).contains("PRIVATE KEY")) continue;
       const std::size_t end = (std::min)(text_.find("-----END ", at), text_.size() - 1);
       found_.push_back(text_.substr(at, end + 1 - at));
       at = end;

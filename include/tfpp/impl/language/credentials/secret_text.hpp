@@ -46,13 +46,13 @@ inline std::string_view password_in_url(std::string_view source) noexcept {
     const bool is_http = source.substr(0, at).ends_with("https");
     at += 3;
     const std::string_view host = source.substr(at, source.find_first_of("/\" \n", at) - at);
-    if (host.find('@') != npos && (is_http || host.find(':') < host.rfind('@')))
+    if (host.contains('@') && (is_http || host.find(':') < host.rfind('@')))
       return host.substr(0, (std::max)(host.rfind('@'), std::size_t{1}));
     std::string_view url = source.substr(at, longest);
     url = url.substr(0, url.find_first_of("\" \n"));
     // The password may contain an unescaped slash. Do not mistake a port or `${...}` for one.
     const std::size_t colon = host.find(':');
-    if (colon != npos && url.find('@') != npos && host.find_first_of("$[") == npos &&
+    if (colon != npos && url.contains('@') && host.find_first_of("$[") == npos &&
         host.find_first_not_of("0123456789", colon + 1) != npos)
       return url.substr(0, url.rfind('@'));
     for (const std::string_view name : credential_parameters)
@@ -121,10 +121,10 @@ inline void for_each_form(std::string_view password, FunctionRef<void(std::strin
     // A value without quotes runs on into the punctuation after it.
     line = line.substr(0, line.find_last_not_of(",)]}") + 1);
     // The other lines of a heredoc or a block may be ordinary ones.
-    if (lines.size() > 1 && line.find(' ') != std::string_view::npos) continue;
+    if (lines.size() > 1 && line.contains(' ')) continue;
     if (line == "Bearer" || line.starts_with("${") || line.starts_with("$${")) continue;
     found(line);
-    if (line.find('\\') != std::string_view::npos) found(SecretFilter::unescaped(line));
+    if (line.contains('\\')) found(SecretFilter::unescaped(line));
     // As in `Bearer x`, `name:x` and Oracle's `name/x`.
     const std::string_view last = line.substr(line.find_last_of(" :/") + 1);
     if (last != line && last.size() >= SecretFilter::shortest_part) found(last);
@@ -157,8 +157,7 @@ inline bool mentions_secret(std::string_view source) {
            names_credential(name);
   };
   // JSON may escape the slashes of a URL.
-  return has_name(source, is_sign) || has_password(source) ||
-         source.find(R"(:\/\/)") != std::string_view::npos;
+  return has_name(source, is_sign) || has_password(source) || source.contains(R"(:\/\/)");
 }
 
 /// Returns a message without the passwords of URLs, which instance keys may have.

@@ -58,7 +58,7 @@ namespace tfpp::detail {
   }
   if (mantissa == 0) return false;
   constexpr std::string_view exponents = "eEpP";
-  if (at < text.size() && exponents.find(text[at]) != std::string_view::npos) {
+  if (at < text.size() && exponents.contains(text[at])) {
     ++at;
     if (at < text.size() && (text[at] == '+' || text[at] == '-')) ++at;
     if (digits() == 0) return false;

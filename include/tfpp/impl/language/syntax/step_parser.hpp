@@ -91,7 +91,7 @@ class StepParser {
   /// Reads a legacy index such as `.0`.
   constexpr void legacy_index(std::size_t begin, Token error_token) {
     const Token token = tokens_.read();
-    if (tokens_.text(token).find('.') != std::string_view::npos) {
+    if (tokens_.text(token).contains('.')) {
       tokens_.note(error_token, "Invalid legacy index syntax",
                    "consecutive indexes cannot be written with dots; use brackets, as in [0][1]");
     }

@@ -66,8 +66,7 @@ TFPP_INLINE bool is_satisfiable(std::string_view constraint, Constrained subject
 inline std::string_view provider_comparison_error(const VersionComparison& comparison) noexcept {
   const ParsedVersion bound = parse_version(comparison.version);
   if (comparison.version.starts_with('v')) return "Remove the \"v\" before the version.";
-  if ((bound.is_prerelease() && bound.suffix.front() != '-') ||
-      bound.suffix.find('~') != std::string_view::npos)
+  if ((bound.is_prerelease() && bound.suffix.front() != '-') || bound.suffix.contains('~'))
     return "Expected a version such as 1.2.0 or 1.2.0-beta.";
   if (bound.count > 3) return "A version has at most three numbers.";
   if (!comparison.spacing.empty() && comparison.spacing != " ")

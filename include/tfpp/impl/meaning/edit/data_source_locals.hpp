@@ -52,7 +52,7 @@ inline std::string suffix_in(std::string_view local, const BlockAddress& address
   const std::string_view own = local.substr(local.find('.') + 1);
   for (std::size_t prefix = 0; own.starts_with(name.substr(0, prefix));) {
     std::string suffix = data_source_suffix(address.labels[0], name.substr(prefix));
-    if (own.find(suffix) != std::string_view::npos) return suffix;
+    if (own.contains(suffix)) return suffix;
     prefix = name.find('_', prefix) + 1;
     if (prefix == 0) break;
   }
@@ -135,7 +135,7 @@ class DataSourceLocals {
   [[nodiscard]] bool is_noted(const std::string& local, std::string_view note) const {
     const BlockFinder finder(document_);
     const std::uint32_t entry = finder.find_local(name_of(local));
-    return entry != BlockTree::none && local.find(added_local_infix) != std::string::npos &&
+    return entry != BlockTree::none && local.contains(added_local_infix) &&
            has_note(finder.block(entry), note, local);
   }
 
@@ -145,7 +145,7 @@ class DataSourceLocals {
       const BlockRef block = block_of(document_, entry);
       if (block.row() != grammar::locals_block) continue;
       for (const auto [key, local] : block.notes()) {
-        if (key.text() == note && local.text().find(added_local_infix) != std::string_view::npos &&
+        if (key.text() == note && local.text().contains(added_local_infix) &&
             block.items().argument(name_of(local.text())))
           visit(entry.serial, std::string(local.text()));
       }

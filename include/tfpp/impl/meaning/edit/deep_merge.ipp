@@ -97,8 +97,7 @@ inline bool needs_name(const Expr& base, const ValueReader& added) {
 /// that merging the same members again changes nothing.
 inline Value merge_into_expression(const Expr& before, const ValueReader& added) {
   const MergeCall call(before);
-  const bool can_name =
-      added.as_expr().view().text.find(MergeCall::base_name) == std::string_view::npos;
+  const bool can_name = !added.as_expr().view().text.contains(MergeCall::base_name);
   if (const std::optional<Expr> body = can_name ? call.named_body() : std::nullopt) {
     const Value merged = merge_into_expression(*body, added);
     return call.with_named_body(ValueReader(node_of(merged), {}).as_expr());

@@ -52,7 +52,7 @@ class PathSetter {
       fail({"\"", path_,
             "\" does not begin with the name of an argument; write a path such as tags.Name"});
     }
-    const std::string name = steps.front().name;
+    std::string name = steps.front().name;
     const StepMeaning meaning = resolve_step(body.row(), name, body.items());
     const bool is_blocks = meaning.generator || !meaning.blocks.empty();
     if (steps.size() == 1 && is_blocks && value_.is_absent())
@@ -331,7 +331,7 @@ inline void note_removal(BodyStore& body, const std::string& name) {
 TFPP_INLINE std::optional<std::string> set_inside(BodyStore& body, std::string_view path,
                                                   const ValueView& value) {
   // The path may be a part of the body.
-  const std::string own(path);
+  std::string own(path);
   // An ordinary argument takes constant time.
   bool is_ordinary = text::is_identifier(own) && !body.may_have_blocks(own);
   if (const ValueRef old = is_ordinary ? body.find_value(own) : ValueRef())

@@ -155,7 +155,7 @@ class MergeCall {
     for (SyntaxNode::Iterator child = nested.begin(); child != nested.end(); ++child) {
       const Expr value = printed(*++child);
       if (!value.view().text.starts_with("merge(") ||
-          value.view().text.find(joined({"try(", sought.view().text})) == std::string_view::npos)
+          !value.view().text.contains(joined({"try(", sought.view().text})))
         return false;
     }
     return true;

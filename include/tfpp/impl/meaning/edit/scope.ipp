@@ -348,7 +348,7 @@ class ScopeAddition {
 
   /// Unmarks what only looked like a reference, such as the attribute of an iterator.
   void erase_marks(std::string& text) const {
-    if (text.find(scope_mark) == std::string::npos) return;
+    if (!text.contains(scope_mark)) return;
     for (const Scope* scope = &scope_; scope != nullptr; scope = scope->parent_)
       for (const std::string& mark : {scope->mark(true), scope->mark(false)})
         for (std::size_t at = 0; (at = text.find(mark, at)) != std::string::npos;)
@@ -386,7 +386,7 @@ TFPP_INLINE Expr Scope::marked(const ValueView& value, bool is_inner) const {
   std::string text;
   return detail::replace_references(to_expr(value), [&](const Reference& used) {
     text = used.address.text() + mark(is_inner);
-    const bool is_marked = used.address.name.find(detail::scope_mark) != std::string::npos;
+    const bool is_marked = used.address.name.contains(detail::scope_mark);
     return used.address.kind > AddressKind::module || is_marked ? nullptr : &text;
   });
 }
@@ -409,8 +409,7 @@ TFPP_INLINE Document Scope::marked(const Document& component) const {
       std::size_t done = 0;
       for (const Reference& used : references_in(text, context...)) {
         const std::string address = used.address.text();
-        if (is_former ? address.find(scope_mark) != std::string::npos : !own.contains(address))
-          continue;
+        if (is_former ? address.contains(scope_mark) : !own.contains(address)) continue;
         result.append(text, done, used.begin - done)
             .append(address)
             .append(mark(/*is_inner=*/true));

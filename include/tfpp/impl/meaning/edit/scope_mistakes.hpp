@@ -156,7 +156,7 @@ class ScopeMistakes {
 
   /// Returns the block that declares `address`, or a null cursor.
   BlockRef block_at(std::string_view address) {
-    if (address.find('.') == std::string_view::npos) return {};
+    if (!address.contains('.')) return {};
     if (!is_indexed_) {
       for (const Document* const file : module_) {
         for (const BlockTree::Entry& entry : tree_of(*file).entries()) {

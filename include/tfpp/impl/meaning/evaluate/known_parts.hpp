@@ -79,7 +79,7 @@ class PartialDecoder {
     if (value.has_content() && value.kind() == EvaluatedKind::string)
       return restored(value.as_string());
     for (std::size_t i = 0; i < value.size() && !value.type().is_sequence(); ++i)
-      if (value.key(i).find(word) != std::string::npos) return {};
+      if (value.key(i).contains(word)) return {};
     if (value.size() == 0) return value;
     std::vector<EvaluatedValue> parts;
     for (const EvaluatedValue& element : value.elements()) parts.push_back(restored(element));
@@ -88,7 +88,7 @@ class PartialDecoder {
 
   [[nodiscard]] EvaluatedValue restored(const std::string& whole) const {
     std::string_view text = whole;
-    if (text.find(word) == std::string_view::npos) return EvaluatedValue::string(text);
+    if (!text.contains(word)) return EvaluatedValue::string(text);
     // Without quotes, a piece of its own may be a value of any type.
     if (text.starts_with(word) && text.find('q') == text.size() - 1) return {};
     TextParts parts;

@@ -60,6 +60,7 @@ class LoopEvaluator {
       return with_marks(EvaluatedValue(), marks_);
     if (!all.has_known_size() || std::ranges::any_of(all.elements(), OpenParts::has_open_place))
       for (EvaluatedValue& element : elements_) OpenParts::open_place(element);
+    // NOLINTNEXTLINE(performance-move-const-arg): `tuple` does take it by value.
     return with_marks((key_ ? collected() : EvaluatedValue::tuple(std::move(elements_))), marks_);
   }
 

@@ -75,8 +75,7 @@ inline std::optional<std::string> magnitude_text(const EvaluatedNumber& number, 
                                                  int precision) {
   using namespace number_format;
   if (number.is_infinite()) return "Inf";
-  if (std::string_view("bdoxX").find(verb) != std::string_view::npos)
-    return whole_text(number, verb);
+  if (std::string_view("bdoxX").contains(verb)) return whole_text(number, verb);
   if (precision > 1'000'000) return std::nullopt;
   DecimalDigits all = Numbers::shortest_digits(number);
   if (precision < 0) return laid_out(all, verb, precision);

@@ -21,7 +21,7 @@ namespace tfpp {
 TFPP_INLINE EvaluatedValue EvaluatedValue::starting_with(std::string_view text) {
   constexpr std::string_view separators = "-_:;/\\,.(){}[]|?!~ \t@#$%^&*+\"'";
   text = text.substr(0, 128);
-  if (!text.empty() && separators.find(text.back()) == std::string_view::npos) {
+  if (!text.empty() && !separators.contains(text.back())) {
     // Characters beyond ASCII may all be marks on the letter before them.
     while (text.size() > 1 && static_cast<unsigned char>(text.back()) >= 0x80)
       text.remove_suffix(1);

@@ -144,7 +144,7 @@ class ValueSpeller {
   /// Appends a number as `%.10g` writes it.
   void add_rounded(std::string digits) {
     constexpr std::size_t precision = 10;
-    if (digits.size() <= precision && digits.find("0.0000") == std::string::npos) {
+    if (digits.size() <= precision && !digits.contains("0.0000")) {
       all_ += digits;
       return;
     }

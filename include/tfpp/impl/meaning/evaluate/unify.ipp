@@ -70,6 +70,7 @@ TFPP_INLINE EvaluatedType TypeRules::replace_dynamic(const EvaluatedType& from,
   }
   if (to.is(tuple)) {
     std::vector<EvaluatedType> elements;
+    elements.reserve(to.elements().size());
     for (std::size_t i = 0; i < to.elements().size(); ++i)
       elements.push_back(replace_dynamic(from.elements()[i], to.elements()[i]));
     return EvaluatedType::tuple(std::move(elements));

@@ -52,7 +52,7 @@ class PessimisticScope final : public EvaluationHooks {
       : variables_(variables), instances_(instances) {}
 
   bool fails(std::string_view text, TextRole role) {
-    if (text.find('(') == std::string_view::npos) return false;
+    if (!text.contains('(')) return false;
     const ParsedSyntax parsed = parse_as(role, text);
     if (!parsed.ok()) return false;
     bool has_call = false;

@@ -48,8 +48,7 @@ inline bool may_have_json_comments(const ValuePlace& place) {
 
 /// Returns whether a value is in such a comment.
 inline bool is_json_comment(const ValuePosition& at) {
-  return may_have_json_comments(place_of(at.value)) &&
-         at.path.find("[\"//\"]") != std::string_view::npos;
+  return may_have_json_comments(place_of(at.value)) && at.path.contains("[\"//\"]");
 }
 
 inline ParsedSyntax parse_as(TextRole role, std::string_view text) {

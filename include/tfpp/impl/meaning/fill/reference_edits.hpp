@@ -85,7 +85,7 @@ class ReferenceEdits {
   [[nodiscard]] std::optional<std::string> with_inlined_strings(const SyntaxTree& tree) const {
     const std::string meaning = to_native(to_expr(tree, false));
     for (const Escaper escape :
-         {Escaper(text::append_marker_escaped), Escaper(text::append_quoted_text)}) {
+         {Escaper{text::append_marker_escaped}, Escaper{text::append_quoted_text}}) {
       std::string inlined = edited(escape);
       const ParsedSyntax parsed = parse_as(role_, inlined);
       if (parsed.ok() && to_native(to_expr(parsed.tree(), false)) == meaning) return inlined;

@@ -70,8 +70,7 @@ class FilteredValues {
 
   /// A string of JSON has its own strings in quotes, and escaped.
   [[nodiscard]] bool has_copy_in_text(std::string_view text) const {
-    return filter_->has_copy(text) ||
-           (text.find('"') != std::string_view::npos && filter_->has_quoted_copy(text));
+    return filter_->has_copy(text) || (text.contains('"') && filter_->has_quoted_copy(text));
   }
 
   void add_source(ValueRef value) {

@@ -67,13 +67,12 @@ inline bool has_provider_type(const BlockView& block) {
 
 /// Returns whether a block's type has the word `secret`, as `vault_generic_secret` does.
 inline bool may_store_secret(const BlockView& block) {
-  return has_provider_type(block) && block.label(0).find("secret") != std::string_view::npos;
+  return has_provider_type(block) && block.label(0).contains("secret");
 }
 
 /// Returns whether the literals in an argument of such a block are shown.
 inline bool is_public_in_secret(std::string_view name) {
-  return name.ends_with("name") || name.ends_with("_arn") ||
-         name.find("policy") != std::string_view::npos ||
+  return name.ends_with("name") || name.ends_with("_arn") || name.contains("policy") ||
          grammar::has_word("count depends_on labels lifecycle name_prefix policies provider tags",
                            name);
 }
@@ -112,7 +111,7 @@ inline bool spells_secret_kind(const ValueReader& value) {
 inline bool spells_secret_with_data(std::string_view text) {
   bool has_data = false;
   for (const std::string_view key : {"data:", "data\"", "stringData"})
-    has_data = has_data || text.find(key) != std::string_view::npos;
+    has_data = has_data || text.contains(key);
   return has_data && spells_secret_kind(text);
 }
 

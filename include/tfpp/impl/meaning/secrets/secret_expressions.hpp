@@ -195,10 +195,10 @@ class SecretExpressions {
 
   /// Lets the lines of a key or a certificate count as copies one by one.
   void add_lines(Part whole, std::string_view text, SyntaxIndex index, Context& context) {
-    if (text::without_newline(text).find('\n') == std::string_view::npos) return;
+    if (!text::without_newline(text).contains('\n')) return;
     for (const std::string_view padded : text::lines_of(text)) {
       const std::string_view line = trimmed(padded);
-      if (line.size() >= SecretFilter::shortest_part && line.find(' ') == std::string_view::npos)
+      if (line.size() >= SecretFilter::shortest_part && !line.contains(' '))
         graph_.link(whole, Role::operand, add_piece(line, index, context));
     }
   }

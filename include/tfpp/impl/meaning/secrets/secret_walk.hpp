@@ -287,8 +287,7 @@ class SecretWalk {
                   {std::string(data_resource_output)});
     if (block.row() == grammar::data_block && reads_local_file(block.label(0))) {
       graph_.link(self, Role::operand, expressions_.files());
-      if (block.label(0).find("sensitive") != std::string_view::npos)
-        graph_.mark(expressions_.files());
+      if (block.label(0).contains("sensitive")) graph_.mark(expressions_.files());
     }
     define(block.address(),
            expressions_.wrap(block.get("for_each").exists() ? Role::member : Role::element, self,

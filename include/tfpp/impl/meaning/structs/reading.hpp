@@ -21,6 +21,7 @@ namespace tfpp::detail {
 
 /// A container such as `std::array`.
 template <class T>
+// NOLINTNEXTLINE(modernize-type-traits): only this form may fail to compile.
 concept FixedList = Range<T> && requires { std::tuple_size<T>::value; };
 
 /// A program's `read_value` accepts this, but that of structs.hpp does not.
@@ -97,7 +98,7 @@ T read_map(StructReader& reader, const ValueReader& object) {
 
 template <class T>
 T read_list(StructReader& reader, const ValueReader& list) {
-  using Element = typename T::value_type;
+  using Element = T::value_type;
   T out{};
   std::size_t size = StructReader::any_size;
   if constexpr (FixedList<T>) size = out.size();

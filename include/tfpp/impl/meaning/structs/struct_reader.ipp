@@ -65,7 +65,7 @@ TFPP_INLINE void StructReader::read_own(const ValueReader& value,
       const std::optional<Value> other = file_->reread(value, kind);
       return read(placed(other ? ValueReader(node_of(*other), {}) : value));
     } catch (const Error& error) {
-      if (std::string_view(error.what()).find(", but found ") == std::string_view::npos) throw;
+      if (!std::string_view(error.what()).contains(", but found ")) throw;
     }
   }
   read(placed(value));
@@ -200,7 +200,7 @@ TFPP_INLINE void StructReader::report_missing(const ValueReader& object,
   std::string& list = file_->optional_list(members.names);
   const auto suggest = [&](std::string_view member) {
     const std::string entry = joined({"\"", member, "\""});
-    if (list.find(entry) == std::string::npos) list += joined({list.empty() ? "" : ", ", entry});
+    if (!list.contains(entry)) list += joined({list.empty() ? "" : ", ", entry});
   };
   for (std::size_t i = 0; i < members.names.size; ++i)
     if (members.defaults[i].is_listed) suggest(members.names.first[i]);

@@ -27,7 +27,7 @@ inline std::string_view without_underscore(std::string_view name) noexcept {
 
 /// Returns a signature up to the end of its last template argument, or nothing.
 inline std::string_view up_to_last_argument(std::string_view signature) noexcept {
-  if (signature.ends_with(']') && signature.find("Value = ") != std::string_view::npos)
+  if (signature.ends_with(']') && signature.contains("Value = "))
     return signature.substr(0, signature.size() - 1);
   for (const std::string_view ending : {">(void) noexcept", ">(void)"})
     if (signature.ends_with(ending)) return signature.substr(0, signature.size() - ending.size());

@@ -77,7 +77,7 @@ class MockTable {
     for (Entry& entry : entries_) {
       kinds_.insert(entry.mock.kind);
       if (computes_values(entry.mock)) computed_kinds_.insert(entry.mock.kind);
-      const bool has_key = entry.mock.pattern.find('[') != std::string::npos;
+      const bool has_key = entry.mock.pattern.contains('[');
       has_keys_ = has_keys_ || has_key;
       if (has_key && !entry.is_block())
         by_block_.emplace(block_address_of(entry.mock.pattern), &entry);
@@ -365,7 +365,7 @@ class MockTable {
       if (!computes_values(mock)) return subject.input->ignores_mocks() ? EvaluatedValue() : values;
       MockOutput result = run_mock(mock, *subject.input);
       // An instance with an unknown key may not exist.
-      if (subject.address.find(any_key) != std::string::npos) return std::move(result.values);
+      if (subject.address.contains(any_key)) return std::move(result.values);
       if (!result.problem.empty() && failure.empty())
         failure = joined({"failed for ", subject.address, ". ", result.problem});
       for (const std::string& warning : result.warnings)
@@ -607,8 +607,7 @@ class MockTable {
   /// One test file serves runs with different providers.
   [[nodiscard]] bool is_excused(const Entry& entry) const {
     std::optional<InstanceAddress> address = InstanceAddress::parse(entry.mock.pattern);
-    if (entry.mock.pattern.find('[') == std::string::npos)
-      return entry.is_block() && is_declared(entry);
+    if (!entry.mock.pattern.contains('[')) return entry.is_block() && is_declared(entry);
     if (!address || entry.pattern.has_wildcards())
       return std::ranges::any_of(
           excused_, [&](const std::string& one) { return entry.pattern.may_select_in(one); });

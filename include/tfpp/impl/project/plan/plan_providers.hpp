@@ -32,7 +32,7 @@ class PlanProviders {
     for (const auto* objects : {&plan.changes, &plan.reads}) {
       for (const ResourceChange& object : *objects) {
         const std::string name = object.provider.substr(object.provider.rfind('/') + 1);
-        if (name.find('.') != std::string::npos || !known.insert(object.provider).second) continue;
+        if (name.contains('.') || !known.insert(object.provider).second) continue;
         out.push_back({.address = "provider." + object.provider,
                        .type = name,
                        .action = ChangeAction::create,

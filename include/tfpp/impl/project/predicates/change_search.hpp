@@ -192,7 +192,7 @@ class ChangeSearch {
   [[nodiscard]] std::string left_out(const std::vector<testing::Expectation>& expected,
                                      bool wants_match = false) const {
     const GuardTerms terms{selector_.attribute, selector_.conditions, expected, wants_match};
-    const bool names_key = selector_.pattern.find('[') != std::string::npos;
+    const bool names_key = selector_.pattern.contains('[');
     std::string gaps;
     for (const auto& one : plans_) {
       const auto matters = [&](const ResourceChange& possible) {

@@ -95,8 +95,7 @@ class TerraformTrial {
     std::string text = problem.summary + ' ' + problem.detail;
     std::ranges::replace(text, '\n', ' ');
     return problem.severity != Severity::error ||
-           std::ranges::any_of(
-               signs, [&](std::string_view sign) { return text.find(sign) != std::string::npos; });
+           std::ranges::any_of(signs, [&](std::string_view sign) { return text.contains(sign); });
   }
 
   void link_entries_of(const std::string& folder) {

@@ -183,8 +183,7 @@ class BlockContents : private VersionFolders, protected InstanceTree {
       result.value = completed(result.value, text_of_value(described(value, symbols)));
     // These functions hide the errors that come from a symbol's being a string.
     if (symbols.has_met_symbols() && !has_mark(deep_marks_of(result.value), ValueSymbol::mark) &&
-        (text_in(value).find("try(") != std::string_view::npos ||
-         text_in(value).find("can(") != std::string_view::npos))
+        (text_in(value).contains("try(") || text_in(value).contains("can(")))
       result.value = with_marks(result.value, ValueSymbol::mark);
     if (has_mark(marks_of(result.value), ValueSymbol::mark) &&
         decides_instances(scope.site(), value))
@@ -465,7 +464,7 @@ class BlockContents : private VersionFolders, protected InstanceTree {
   const CheckedModule* module_of(BlockInstances& call) override {
     const std::string_view source = text_in(call.block.get("source"));
     // Manifests describe a call whose source has a backslash by its inputs, like a remote call.
-    if (is_recorded() && source.find('\\') != std::string_view::npos) return nullptr;
+    if (is_recorded() && source.contains('\\')) return nullptr;
     return is_local_source(source) ? InstanceTree::module_of(call) : nullptr;
   }
 

@@ -63,7 +63,7 @@ class DataFiles {
       pending.erase(pending.begin());
       if (!is_new) continue;
       out += digest_of_matches(*next, pending);
-      if (next->find('*') != std::string::npos) add_outside_files(*next, pending);
+      if (next->contains('*')) add_outside_files(*next, pending);
     }
     return out;
   }
@@ -195,7 +195,7 @@ class DataFiles {
     const std::string path = normal(climbs ? '*' + pattern.substr(up + 2) : pattern);
     if (climbs && !pattern.starts_with('*')) pending.insert(normal(pattern));
     if (filesystem_path(path).has_root_path()) return {};
-    if (path.find('*') != std::string::npos) return digest_of_many(path, pending);
+    if (path.contains('*')) return digest_of_many(path, pending);
     if (version_.fetch) version_.fetch(path);
     const auto file = std::make_shared<FilesDigest>();
     add_file(in_root(path), *file);

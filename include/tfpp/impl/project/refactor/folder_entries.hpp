@@ -38,7 +38,7 @@ inline bool is_tool_data(std::string_view name) noexcept {
 
 /// Returns whether an entry is a tool's data, a state or a lock file, and so is no input.
 inline bool belongs_to_tool(const std::string& name) noexcept {
-  return is_tool_data(name) || is_working_data(name) || name.find(".tfstate") != std::string::npos;
+  return is_tool_data(name) || is_working_data(name) || name.contains(".tfstate");
 }
 
 /// Returns whether the digests of a folder leave an entry out. Manifests store them, so this must
@@ -52,8 +52,7 @@ inline bool is_outside_digests(const std::string& name) noexcept {
 inline bool is_unknown_in_digests(std::string_view path) {
   for (const std::filesystem::path& part : filesystem_path(path)) {
     const std::string name = PathText(part);
-    if (name.find(default_data_directory) != std::string::npos && !is_working_data(name))
-      return true;
+    if (name.contains(default_data_directory) && !is_working_data(name)) return true;
   }
   return false;
 }

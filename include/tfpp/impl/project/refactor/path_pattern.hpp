@@ -86,7 +86,7 @@ class PathPattern {
   std::string directory_of(const SyntaxNode& node, Resolve resolve) {
     const std::size_t before = absolute_;
     const std::string path = of(node, resolve);
-    if (absolute_ != before || path.find('*') != std::string::npos) return path + "/..";
+    if (absolute_ != before || path.contains('*')) return path + "/..";
     // A relative path does not climb above its start.
     const std::size_t slash = path.rfind('/');
     return slash == std::string::npos ? "." : path.substr(0, slash);

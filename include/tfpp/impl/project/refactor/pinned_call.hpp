@@ -15,7 +15,7 @@ inline bool is_release_tag(std::string_view ref) {
     const bool is_digit = c >= '0' && c <= '9';
     if (!is_digit || !shape.ends_with('0')) shape += is_digit ? '0' : c;
   }
-  return shape == "v0.0" || shape.find("0.0.0") != std::string::npos;
+  return shape == "v0.0" || shape.contains("0.0.0");
 }
 
 /// Returns whether a module call names one version of its source: an exact `version`, or a `ref`

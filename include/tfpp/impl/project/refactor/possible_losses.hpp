@@ -336,7 +336,7 @@ class PossibleLosses {
     for (const std::string& text : item.unknowns) known.insert(with_new_addresses(text));
     // The description of another object changes with each of its arguments.
     const auto is_exact = [](const std::optional<std::string>& trigger) {
-      return trigger && trigger->find(ValueSymbol::object_begin) == std::string::npos;
+      return trigger && !trigger->contains(ValueSymbol::object_begin);
     };
     if (is_exact(item.trigger) && is_exact(heir.trigger) && item.trigger != heir.trigger)
       return Risk::changed;
@@ -345,8 +345,7 @@ class PossibleLosses {
       if (!known.contains(text))
         return &text == &heir.unknowns.back() && calls_same_module(item, heir) ? Risk::arguments
                                                                                : Risk::changed;
-      if (text.find(ValueSymbol::unseen) != std::string::npos && !item.place.is_module())
-        risk = Risk::unseen;
+      if (text.contains(ValueSymbol::unseen) && !item.place.is_module()) risk = Risk::unseen;
     }
     return risk;
   }

@@ -164,9 +164,7 @@ class SymbolicContents : protected BlockContents {
   }
 
   std::string files_read_by(const SyntaxNode& call, Scope& scope) {
-    if (call.kind() != SyntaxKind::call || call.empty() ||
-        call.text().find("file") == std::string_view::npos)
-      return {};
+    if (call.kind() != SyntaxKind::call || call.empty() || !call.text().contains("file")) return {};
     std::string out;
     for (const std::string& pattern :
          PathPattern::all([&](PathPattern& parts) { return pattern_read_by(call, scope, parts); }))
@@ -215,8 +213,7 @@ class SymbolicContents : protected BlockContents {
     const BlockView& block = site.block;
     std::string changes;
     const std::string type = is_open() ? type_of(block) : "";
-    if (type.find("optional") != std::string::npos || type.find("set") != std::string::npos)
-      changes = type;
+    if (type.contains("optional") || type.contains("set")) changes = type;
     if (const EvaluatedValue null = EvaluatedValue::null();
         binding_of(block, &null) == Binding::by_default)
       changes += block.get("default").json();

@@ -39,7 +39,7 @@ struct ValueSymbol {
 
   /// Shortens a description, and keeps `unseen`.
   static std::string digest_of(std::string_view text) {
-    return fingerprint(text).append(text.find(unseen) == std::string_view::npos ? 0 : 1, unseen);
+    return fingerprint(text).append(!text.contains(unseen) ? 0 : 1, unseen);
   }
 
   static std::string without_addresses(std::string text) {
@@ -49,8 +49,7 @@ struct ValueSymbol {
   }
 
   static bool is_in(std::string_view text) {
-    return text.find(object_begin) != std::string_view::npos ||
-           text.find(description) != std::string_view::npos;
+    return text.contains(object_begin) || text.contains(description);
   }
   static bool is(const EvaluatedValue& value) {
     return value.has_content() && value.kind() == EvaluatedKind::string && is_in(value.as_string());
@@ -71,6 +70,7 @@ EvaluatedValue with_elements(const EvaluatedValue& value, const Element& element
       members.push_back({value.key(i), element(i)});
     }
   }
+  // NOLINTNEXTLINE(performance-move-const-arg): `tuple` does take it by value.
   return with_marks((is_sequence ? EvaluatedValue::tuple(std::move(elements))
                                  : EvaluatedValue::object(std::move(members))),
                     marks_of(value));

@@ -52,8 +52,7 @@ class AddressGroups {
          listed.size() < least_listed ? std::vector<Candidate>() : candidates(listed)) {
       const AcceptedEntry entry(one.group.entry);
       const auto is_covered = [&](const RootAddress& each) {
-        return each.address.find(one.core) != std::string::npos &&
-               entry.covers(each.root, each.address);
+        return each.address.contains(one.core) && entry.covers(each.root, each.address);
       };
       const std::size_t all = one.group.members.size();
       std::erase_if(one.group.members,

@@ -42,7 +42,7 @@ class AcceptedEntry {
     if (!applies_to(root)) return false;
     const std::string_view rest = std::string_view(given_).substr(start_);
     if (rest == "*" || (rest == address && !rest.empty())) return true;
-    if (address.find('.') == std::string::npos) return false;
+    if (!address.contains('.')) return false;
     const std::string named = without_open_keys(address);
     const std::optional<InstanceAddress> parsed = InstanceAddress::parse(named);
     const std::string_view last = parsed ? std::string_view(parsed->steps.back().name) : named;
@@ -55,7 +55,7 @@ class AcceptedEntry {
     const std::string_view rest = std::string_view(given_).substr(start_);
     const std::string_view name = std::string_view(path).substr(path.rfind('/') + 1);
     // A pattern for addresses must not match a file by chance.
-    if (rest != "*" && FileName(rest).suffixes == nullptr && rest.find('/') == std::string::npos)
+    if (rest != "*" && FileName(rest).suffixes == nullptr && !rest.contains('/'))
       return names_folder(folder_of(path));
     return matches_glob(given_, path) ||
            (start_ != 0 && applies_to(folder_of(path)) && matches_glob(rest, name));

@@ -130,8 +130,8 @@ class BranchLinks {
       if (has_key(target, any_key) != has_key(stray, any_key) ||
           std::ranges::count(behind, target) != 0)
         continue;
-      const MoveStatement link = has_key(stray, any_key) ? MoveStatement{stray, target}
-                                                         : MoveStatement::written(stray, target);
+      MoveStatement link = has_key(stray, any_key) ? MoveStatement{stray, target}
+                                                   : MoveStatement::written(stray, target);
       if (graph.fault_of(link, graph.statements().size()) == MoveGraph::Fault::none) return link;
     }
     return std::nullopt;

@@ -36,8 +36,7 @@ class FileDifferences {
   std::string of(const std::string& path, const std::string& before, const std::string& after) {
     const bool is_read = FileName(path).suffixes != nullptr;
     // A backup such as `main.tf.bak` has the same secrets, but tfpp does not load it.
-    const bool is_backup =
-        !is_read && !path.ends_with(".map") && path.find(".tf.") != std::string::npos;
+    const bool is_backup = !is_read && !path.ends_with(".map") && path.contains(".tf.");
     if (is_backup || is_state_text(before) || is_state_text(after))
       return std::string(lines_not_shown);
     if (!is_read) return by_line(before, after);

@@ -170,7 +170,7 @@ class FolderPreview {
   /// Recognizes the output of `plan -out` and of `show -json`.
   static bool is_saved_plan(std::string_view text) {
     return text.starts_with(R"({"format_version":)") ||
-           (text.starts_with("PK") && text.substr(0, 64).find("tfplan") != std::string_view::npos);
+           (text.starts_with("PK") && text.substr(0, 64).contains("tfplan"));
   }
 
   /// Copies a file that saves leave alone, or creates a directory.

@@ -30,7 +30,7 @@ inline std::string keep_layout(const SavedFolder& saved, const std::string& path
   if (*found == fresh) return new_mark();
   // The carriage returns that a checkout has added to a heredoc are not in the document.
   const bool has_changed_heredocs =
-      written.str().size() < found->str().size() && written.str().find("<<") != std::string::npos;
+      written.str().size() < found->str().size() && written.str().contains("<<");
   const auto edited =
       LayoutEdit(path, options).run(has_changed_heredocs ? written : *found, document, fresh);
   if (!edited) {
@@ -39,7 +39,7 @@ inline std::string keep_layout(const SavedFolder& saved, const std::string& path
   }
   text = edited->text;
   // Usually, the edit has already loaded the text as the digest needs it.
-  if (options.target || text.str().find('\r') != std::string::npos) return new_mark();
+  if (options.target || text.str().contains('\r')) return new_mark();
   return Manifest::layout_mark(ContentDigest::of(edited->loaded), fresh);
 }
 

@@ -141,7 +141,7 @@ struct Manifest {
   /// that save kept the layout, any layout will do.
   bool restore_generated(std::string_view path, FileText& text) const {
     if (accepts(path, text.digest())) return true;
-    if (text.str().find('\0') != std::string::npos) return false;
+    if (text.str().contains('\0')) return false;
     for (const std::string_view line_end : {"\n", "\r\n"}) {
       const FileText generated(with_line_ends(text.str(), line_end));
       if (!accepts(path, generated.digest())) continue;

@@ -31,7 +31,7 @@ inline BlockDigests migrated_blocks(const std::string& root, const TextTable& ta
     if (end == std::string::npos) {
       parts[block].open = digest;
     } else if (const std::string file = key.substr(end + file_key.size());
-               end != 0 && file.find(" (with ") == std::string::npos) {
+               end != 0 && !file.contains(" (with ")) {
       parts[block].by_file[file.starts_with('/') ? path_from_root(root, file.substr(1)) : file] =
           digest;
     }

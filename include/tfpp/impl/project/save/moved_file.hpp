@@ -27,7 +27,7 @@ inline Moved block_of(const RecordedMove& move) {
 
 /// Returns whether git has left the markers of a merge conflict in `text`.
 inline bool has_conflict(std::string_view text) noexcept {
-  return text.starts_with("<<<<<<<") || text.find("\n<<<<<<<") != std::string_view::npos;
+  return text.starts_with("<<<<<<<") || text.contains("\n<<<<<<<");
 }
 
 /// Returns `text` with one side of each conflict.

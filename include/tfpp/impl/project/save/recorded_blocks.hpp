@@ -74,7 +74,7 @@ class RecordedBlocks {
     return contents_->json = indented(JsonValue(Value(digests)));
   }
 
-  [[nodiscard]] bool has_empty_digest() const { return json().find(": \"\"") != std::string::npos; }
+  [[nodiscard]] bool has_empty_digest() const { return json().contains(": \"\""); }
 
   /// Returns the text of a value as `json` has it.
   static std::string indented(const ValueReader& value) {

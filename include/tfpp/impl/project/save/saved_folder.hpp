@@ -127,7 +127,7 @@ class SavedFolder {
   [[nodiscard]] bool has_lost_report() const {
     if (manifest_.is_pending) return false;
     const std::optional<FileText>& journal = text(std::string(journal_file));
-    return journal && has_manifest() && journal->str().find(manifest_text()) == std::string::npos;
+    return journal && has_manifest() && !journal->str().contains(manifest_text());
   }
 
   /// Returns the generated files.

@@ -80,8 +80,7 @@ class ApplyCheck {
   void check_environment() const {
     for (const std::string_view name : {"TF_CLI_ARGS", "TF_CLI_ARGS_init", "TF_CLI_ARGS_apply"}) {
       const std::string flags = setup_.variable(name);
-      if (flags.find("-backend-config") != std::string::npos ||
-          flags.find("-state") != std::string::npos)
+      if (flags.contains("-backend-config") || flags.contains("-state"))
         reject({name, " may change the location of the states; use InitOptions::backend_config"});
     }
     const std::filesystem::path data = filesystem_path(setup_.variable("TF_DATA_DIR"));

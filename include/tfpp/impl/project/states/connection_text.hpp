@@ -21,7 +21,7 @@ namespace tfpp::detail {
 inline bool names_secret_in_backend(std::string_view name) {
   const std::string lower = in_lowercase(name);
   for (const auto* word : {"auth", "cookie", "credential", "key", "pass", "secret", "token"})
-    if (lower.find(word) != std::string::npos) return true;
+    if (lower.contains(word)) return true;
   return false;
 }
 
@@ -73,9 +73,7 @@ class PostgresConnection {
     values_["user"] = url.user.substr(0, url.user.find_first_of(":@"));
     if (!url.path.empty()) values_["dbname"] = url.path.substr(1);
     // A password with a slash in it ends up in the path.
-    if (url.user.find(':') != std::string_view::npos ||
-        url.path.find('@') != std::string_view::npos)
-      may_hold_secret_ = true;
+    if (url.user.contains(':') || url.path.contains('@')) may_hold_secret_ = true;
     if (!url.query.empty()) read_pairs(url.query.substr(1), "&");
   }
 

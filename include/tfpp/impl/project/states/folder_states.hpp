@@ -93,7 +93,7 @@ class FolderStates {
     const std::string usual = StateLocation(settings, context).key();
     if (!settings.override_with_file(path, settings_.at(path)).empty()) {
       // Other programs use the other suffixes too.
-      if (path.find(backend_file_suffix) != std::string::npos) unread_.insert(path);
+      if (path.contains(backend_file_suffix)) unread_.insert(path);
     } else if (StateLocation location(settings, context); location.key() != usual) {
       states[&root].push_back(std::move(location));
     }

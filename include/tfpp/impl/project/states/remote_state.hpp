@@ -97,11 +97,11 @@ class RemoteState {
   }
 
   std::string text_for_reader(std::string_view name, const std::string& text) {
-    const bool is_program = name == "command" && text.find('/') != std::string::npos;
+    const bool is_program = name == "command" && text.contains('/');
     if (is_program || names_file(type_, name)) {
       const std::string path = rebased(text);
       // A bare name would be looked up on PATH.
-      return is_program && path.find('/') == std::string::npos ? "./" + path : path;
+      return is_program && !path.contains('/') ? "./" + path : path;
     }
     const UrlParts url(text);
     if (url.scheme.empty() || url.user.empty() || name == "conn_str") return text;

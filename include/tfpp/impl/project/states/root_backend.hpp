@@ -26,8 +26,7 @@ inline std::vector<std::string> configuration_names(const FolderContent& folder,
   std::vector<std::string> names;
   const auto consider = [&](const std::string& name) {
     const FileName file(name);
-    if (name.starts_with('.') || name.find('/') != std::string::npos || !file.is_configuration())
-      return;
+    if (name.starts_with('.') || name.contains('/') || !file.is_configuration()) return;
     const std::string rival =
         joined({file.stem, ".tofu", file.syntax == Syntax::json ? ".json" : ""});
     const bool has_rival = find_document(folder, rival) != nullptr || folder.files.contains(rival);

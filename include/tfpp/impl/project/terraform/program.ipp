@@ -71,7 +71,7 @@ inline std::size_t end_of_flags(const std::vector<std::string>& arguments) {
     if (word.size() < 2 || word.front() != '-' || word == "--") return at;
     if (is_any(at, {"-var", "-var-file"})) {
       ++at;
-    } else if (word.find('=') == std::string::npos && at + 1 < arguments.size() &&
+    } else if (!word.contains('=') && at + 1 < arguments.size() &&
                !arguments[at + 1].starts_with('-')) {
       return at;  // The next word is an operand, or this flag's value.
     }
@@ -137,7 +137,7 @@ TFPP_INLINE void fail_rejected(const std::string& command, CommandOutput output)
 TFPP_INLINE TerraformProgram::TerraformProgram(const std::filesystem::path& program,
                                                std::vector<std::string> arguments)
     : arguments_(std::move(arguments)) {
-  const bool is_path = program.native().find('/') != std::string::npos;
+  const bool is_path = program.native().contains('/');
   path_ = is_path ? std::filesystem::absolute(program) : detail::find_on_path(program.native());
   if (detail::is_executable(path_)) return;
   std::error_code ignored;
@@ -191,9 +191,7 @@ TFPP_INLINE CommandOutput TerraformProgram::run_with_scratch(
   for (const auto& [name, value] : options.environment) call.environment.emplace_back(name, value);
   call.timeout = options.timeout;
   call.grace = options.grace;
-#ifdef __cpp_lib_jthread
   call.stop = options.stop;
-#endif
   if (options.on_progress) {
     call.on_line = [&](std::string_view line, bool is_error_stream) {
       report(options, line, is_error_stream);

@@ -6,15 +6,11 @@
 #include <filesystem>
 #include <functional>
 #include <optional>
+#include <stop_token>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
-#include <version>
-
-#ifdef __cpp_lib_jthread
-#include <stop_token>
-#endif
 
 namespace tfpp::detail {
 
@@ -31,9 +27,7 @@ struct ProgramCall {
   std::optional<std::chrono::milliseconds> timeout{};
   /// The time between SIGINT and SIGKILL.
   std::chrono::milliseconds grace{};
-#ifdef __cpp_lib_jthread
   std::stop_token stop{};
-#endif
   /// Receives each line without its line ending. An exception stops the program.
   std::function<void(std::string_view line, bool is_error_stream)> on_line{};
   /// Directories to remove once the program has ended, if this process dies before it.

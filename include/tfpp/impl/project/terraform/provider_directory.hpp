@@ -25,7 +25,7 @@ namespace tfpp::detail {
 /// Returns whether the standard error `err` says that the backend or `cloud` block needs `init`.
 inline bool lacks_backend(std::string_view err) {
   for (const Diagnostic& each : TerraformText::diagnostics(err)) {
-    if (each.summary.find(" initialization required") != std::string::npos) return true;
+    if (each.summary.contains(" initialization required")) return true;
   }
   return false;
 }

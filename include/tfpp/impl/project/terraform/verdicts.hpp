@@ -36,7 +36,7 @@ inline Diagnostics explained(const std::string& command, bool has_succeeded, Com
 /// Terraform does not combine it with `-migrate-state`.
 inline bool rejects_json(const EventLog& log) {
   for (const Diagnostic& each : log.diagnostics) {
-    if (each.summary.find("-json options are mutually") != std::string::npos) return true;
+    if (each.summary.contains("-json options are mutually")) return true;
   }
   return log.count == 0 && log.diagnostics.empty();
 }

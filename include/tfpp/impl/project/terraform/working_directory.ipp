@@ -290,9 +290,7 @@ TFPP_INLINE JsonValue WorkingDirectory::show_plan(const std::filesystem::path& f
                         scratch);
   } catch (const TerraformError& error) {
     // Only a program that needs variables to read a plan has the flags for them.
-    if (!variables.has_flags() ||
-        std::string_view(error.what()).find("ariable") == std::string_view::npos)
-      throw;
+    if (!variables.has_flags() || !std::string_view(error.what()).contains("ariable")) throw;
   }
   variables.flag("-json").last(file);
   return run_for_json(variables.take(), options, scratch);

@@ -35,7 +35,7 @@ inline void print_comment_change(ReportText& out, std::size_t indentation, std::
   out.begin_change(std::string(subject));
   out.set_texts(before, after);
   const std::string_view only = text::without_newline(before.empty() ? after : before);
-  if (sign != "~ " && only.find('\n') == std::string_view::npos) return out.add(start, only);
+  if (sign != "~ " && !only.contains('\n')) return out.add(start, only);
   out.add(start);
   print_line_changes(out, indentation + 4, nullptr, before, after);
 }

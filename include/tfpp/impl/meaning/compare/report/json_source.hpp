@@ -73,7 +73,7 @@ class JsonSource {
       token.hcl = inner.substr(2, inner.size() - 3);
     } else if (token.kind == '"') {
       if (!read_string(token.hcl)) return {};
-    } else if (std::string_view("{}[],:").find(token.kind) != std::string_view::npos) {
+    } else if (std::string_view("{}[],:").contains(token.kind)) {
       ++at_;
     } else {
       token.kind = '0';

@@ -323,8 +323,7 @@ class ReportLayout {
                       " moved blocks that record these renames:\n"});
     } else if (change.empty()) {
       out_ += joined({sign, blocks, ":\n"});
-    } else if (change.find('\n') == std::string_view::npos &&
-               one_line.size() <= ReportText::width) {
+    } else if (!change.contains('\n') && one_line.size() <= ReportText::width) {
       out_ += one_line;
     } else {
       out_ += joined({sign, "shared by ", blocks, ":\n", indented(group.lines, step),

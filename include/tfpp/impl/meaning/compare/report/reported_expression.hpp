@@ -232,9 +232,9 @@ class ReportedExpression::JsonReader {
   /// Replaces the parts of a collection with its `json`, if reading that alone gives them again.
   void fold(std::string_view json, ReportedValue& collection) const {
     const auto is_special = [](const ReportedValue& part) { return part.key == R"("//")"; };
-    if (json.size() > small_collection || json.find("${") != std::string_view::npos ||
-        source_.has_templates() || collection.has_secret() || !collection.has_literal() ||
-        collection.needs_several_lines() || collection.has(is_special))
+    if (json.size() > small_collection || json.contains("${") || source_.has_templates() ||
+        collection.has_secret() || !collection.has_literal() || collection.needs_several_lines() ||
+        collection.has(is_special))
       return;
     collection.parts = {};
     collection.text = json;

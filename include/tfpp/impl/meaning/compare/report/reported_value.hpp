@@ -70,7 +70,7 @@ struct ReportedValue {
 
   /// Returns whether this is a text with several lines.
   [[nodiscard]] bool is_script() const noexcept {
-    return kind == Kind::text && text::without_newline(text).find('\n') != std::string_view::npos;
+    return kind == Kind::text && text::without_newline(text).contains('\n');
   }
   [[nodiscard]] bool is_collection() const noexcept {
     return kind == Kind::object || kind == Kind::list;

@@ -61,7 +61,7 @@ constexpr bool has_settled_properties(std::uint32_t code) noexcept {
   // Unicode 15.1 to 17.0 changed these, except U+0345, which is a mark that folds to a letter.
   constexpr std::u32string_view changed =
       U"\x19B\x264\x295\x345\x390\x3B0\x1FD3\x1FE3\xA7D3\xA7D5\xFB05\xFB06\x1171E";
-  return code < 0x80 || (is_assigned(code) && changed.find(code) == std::u32string_view::npos);
+  return code < 0x80 || (is_assigned(code) && !changed.contains(code));
 }
 
 /// Returns the length in bytes of the first `count` grapheme clusters.

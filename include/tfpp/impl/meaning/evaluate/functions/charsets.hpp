@@ -94,9 +94,8 @@ inline Conversion with_iconv(std::string_view input, const Charset& charset, boo
   const std::string_view characters = encodes ? input : there.bytes;
   if (charset.kind == east_asian) {
     // In EUC-JP, the byte 8F starts a character of JIS X 0212, where the tables differ.
-    const bool is_supplement =
-        std::string_view(charset.iconv_name) == "EUC-JP" &&
-        (encodes ? there.bytes : back.bytes).find('\x8F') != std::string::npos;
+    const bool is_supplement = std::string_view(charset.iconv_name) == "EUC-JP" &&
+                               (encodes ? there.bytes : back.bytes).contains('\x8F');
     const bool is_common = is_within(characters,
                                      U"\0\x7F\x3000\x3002\x3041\x3093\x30A1\x30F6\x30FC\x30FC"
                                      U"\x4E00\x9FA5\xAC00\xD7A3\xFF01\xFF5D");

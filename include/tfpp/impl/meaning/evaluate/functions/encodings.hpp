@@ -59,7 +59,7 @@ inline CallResult urlencode(const FunctionCall& call) {
   for (const char c : call[0].as_string()) {
     const auto byte = static_cast<unsigned char>(c);
     if (text::is_ascii_letter(byte) || text::is_ascii_digit(byte) ||
-        std::string_view("-_.~ ").find(c) != std::string_view::npos) {
+        std::string_view("-_.~ ").contains(c)) {
       out += c == ' ' ? '+' : c;
     } else {
       ((out += '%') += digits[byte / 16U]) += digits[byte % 16U];

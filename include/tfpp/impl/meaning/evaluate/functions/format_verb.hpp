@@ -15,9 +15,7 @@ class Verb {
  public:
   /// Reads the verb at the start of `rest`, which is a percent sign.
   explicit Verb(std::string_view rest) : rest_(rest) {
-    while (at_ < rest_.size() &&
-           std::string_view("0#-+ ").find(rest_[at_]) != std::string_view::npos)
-      ++at_;
+    while (at_ < rest_.size() && std::string_view("0#-+ ").contains(rest_[at_])) ++at_;
     flags_ = rest_.substr(1, at_ - 1);
     width_ = read_number();
     if (take('.')) precision_ = read_number();
@@ -34,11 +32,9 @@ class Verb {
   /// Returns the last character, or 0 if the verb is incomplete.
   [[nodiscard]] char letter() const noexcept { return letter_; }
   [[nodiscard]] bool is_one_of(std::string_view letters) const noexcept {
-    return letters.find(letter_) != std::string_view::npos;
+    return letters.contains(letter_);
   }
-  [[nodiscard]] bool has_flag(char flag) const noexcept {
-    return flags_.find(flag) != std::string_view::npos;
-  }
+  [[nodiscard]] bool has_flag(char flag) const noexcept { return flags_.contains(flag); }
   [[nodiscard]] std::uint64_t width() const noexcept { return width_; }
   [[nodiscard]] std::optional<std::uint64_t> precision() const noexcept { return precision_; }
   /// Returns the number of the value, from 1, or 0 for the one after the previous value.

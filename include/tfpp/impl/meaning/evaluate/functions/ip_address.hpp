@@ -97,7 +97,7 @@ inline std::optional<Fields> parse_fields(std::string_view text, unsigned field_
   while (all.width < v6_width) {
     const std::size_t end = text.find(is_dotted ? '.' : ':');
     const bool is_last = end == std::string_view::npos;
-    if (is_last && !is_dotted && text.find('.') != std::string_view::npos) {
+    if (is_last && !is_dotted && text.contains('.')) {
       const std::optional<Fields> tail = parse_fields(text, 8);
       if (!tail || tail->width != v4_width) break;
       return Fields{all.value << v4_width | tail->value, all.width + v4_width};
@@ -116,14 +116,14 @@ inline std::optional<Fields> parse_fields(std::string_view text, unsigned field_
 inline std::optional<Prefix> parse_address(std::string_view text) {
   const std::size_t gap = text.find("::");
   if (gap == std::string_view::npos) {
-    const unsigned width = text.find(':') == std::string_view::npos ? v4_width : v6_width;
+    const unsigned width = !text.contains(':') ? v4_width : v6_width;
     const std::optional<Fields> all = parse_fields(text, width == v4_width ? 8 : 16);
     if (!all || all->width != width) return std::nullopt;
     return Prefix{all->value, width, width};
   }
   const std::string_view before = text.substr(0, gap);
   const std::string_view after = text.substr(gap + 2);
-  if (before.find('.') != std::string_view::npos) return std::nullopt;
+  if (before.contains('.')) return std::nullopt;
   const std::optional<Fields> head = before.empty() ? Fields() : parse_fields(before, 16);
   const std::optional<Fields> tail = after.empty() ? Fields() : parse_fields(after, 16);
   if (!head || !tail || head->width + tail->width >= v6_width) return std::nullopt;

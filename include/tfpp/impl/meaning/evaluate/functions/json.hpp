@@ -50,7 +50,7 @@ class JsonDecoder {
 
   /// Skips whitespace, and then `c` if it is next.
   bool take(char c) {
-    while (at_ < text_.size() && std::string_view(" \t\r\n").find(text_[at_]) != npos) ++at_;
+    while (at_ < text_.size() && std::string_view(" \t\r\n").contains(text_[at_])) ++at_;
     if (at_ == text_.size() || text_[at_] != c) return false;
     ++at_;
     return true;
@@ -151,7 +151,7 @@ inline CallResult jsonencode(const FunctionCall& call) {
   const std::optional<std::string> json = json_text_of(call[0]);
   if (!json) return fail("JSON cannot represent an infinite number");
   if (coding::is_target_before(call, short_json_escapes_since) &&
-      (json->find("\\b") != std::string::npos || json->find("\\f") != std::string::npos))
+      (json->contains("\\b") || json->contains("\\f")))
     return {};
   return coding::paid_string(call, *json);
 }

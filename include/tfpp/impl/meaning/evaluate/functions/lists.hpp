@@ -22,6 +22,7 @@ using Values = std::vector<EvaluatedValue>;
 /// Returns a tuple if `like` is one, and a list otherwise, with the marks of `like`.
 inline CallResult sequence_like(const EvaluatedValue& like, Values elements) {
   return known(with_marks(
+      // NOLINTNEXTLINE(performance-move-const-arg): `tuple` does take it by value.
       (is_tuple(like) ? EvaluatedValue::tuple(std::move(elements))
                       : EvaluatedValue::list(like.type().element(), std::move(elements))),
       marks_of(like)));
@@ -126,6 +127,7 @@ inline CallResult flatten(const FunctionCall& call) {
   Flattened flat;
   flat.add(from, call.budget());
   return known(with_marks(
+      // NOLINTNEXTLINE(performance-move-const-arg): `tuple` does take it by value.
       (flat.is_known ? EvaluatedValue::tuple(std::move(flat.all)) : EvaluatedValue()), flat.marks));
 }
 

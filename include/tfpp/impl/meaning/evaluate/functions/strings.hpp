@@ -92,8 +92,7 @@ inline CallResult trimmed(const FunctionCall& call, const std::string* cutset) {
   std::string_view rest = call[0].as_string();
   const auto is_cut = [&](std::string_view character) {
     if (cutset == nullptr) return is_white_space(character_at(character, 0).value);
-    return call.budget().spend(cutset->size() / 256) &&
-           cutset->find(character) != std::string::npos;
+    return call.budget().spend(cutset->size() / 256) && cutset->contains(character);
   };
   while (!rest.empty()) {
     const std::size_t size = character_at(rest, 0).length;

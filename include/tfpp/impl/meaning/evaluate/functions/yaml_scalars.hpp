@@ -29,8 +29,8 @@ inline std::string_view tag_name(const YamlEvent& node) {
 
 /// @param words each has a space before and after it
 inline bool is_among(std::string_view word, std::string_view words) {
-  return word.size() < words.size() && word.find(' ') == npos &&
-         words.find(joined({" ", word, " "})) != npos;
+  return word.size() < words.size() && !word.contains(' ') &&
+         words.contains(joined({" ", word, " "}));
 }
 
 inline CallResult as_result(const Numbers::Result& number) {
@@ -87,7 +87,7 @@ inline bool looks_like_number(std::string_view word) {
 inline bool is_loose_integer(std::string_view word) {
   return word.find_first_of("+-0123456789") == 0 &&
          word.find_first_not_of("0123456789abcdefABCDEFxo_", 1) == npos &&
-         !looks_like_number(word) && (word.find('_') != npos || word.find_first_of("+-") == 0);
+         !looks_like_number(word) && (word.contains('_') || word.find_first_of("+-") == 0);
 }
 
 /// Returns what an unquoted scalar means by its spelling, which wins over most tags.
@@ -112,7 +112,7 @@ inline CallResult resolve(const YamlEvent& scalar) {
   if (scalar.style == YamlEvent::Style::quoted) {
     // Quotes win over the tag, but only for a text that starts like a number or keyword.
     constexpr std::string_view starts = "+-.0123456789yYnNtTfFoO~";
-    if (word.empty() || starts.find(word.front()) != npos) return known_string(word);
+    if (word.empty() || starts.contains(word.front())) return known_string(word);
   } else if (const std::optional<CallResult> result = by_spelling(word, tag)) {
     return *result;
   }

@@ -65,7 +65,7 @@ class PatternTranslator {
     return (std::min)(rest_.find_first_not_of(characters, from), rest_.size());
   }
   [[nodiscard]] bool is_escape_of(std::string_view letters) const {
-    return rest_.size() > 1 && rest_[0] == '\\' && letters.find(rest_[1]) != npos;
+    return rest_.size() > 1 && rest_[0] == '\\' && letters.contains(rest_[1]);
   }
 
   void open_capture(std::string_view name) {
@@ -153,8 +153,8 @@ class PatternTranslator {
       read_name();
     } else if (rest_.starts_with("(?")) {
       const std::size_t end = after("imsU-", 2);
-      if (rest_.substr(0, end).find('i') != npos) facts_.uses_unicode_tables = true;
-      if (rest_.substr(0, end).find('U') != npos) may_swap_greed_ = true;
+      if (rest_.substr(0, end).contains('i')) facts_.uses_unicode_tables = true;
+      if (rest_.substr(0, end).contains('U')) may_swap_greed_ = true;
       const bool sets_only_flags = rest_.substr(end).starts_with(')');
       copy(end + 1);
       if (sets_only_flags) return;
@@ -236,7 +236,7 @@ class PatternTranslator {
     const std::optional<std::string> members =
         class_members(name, has_caret != (written[1] == 'P'), names_);
     // A caret that remains must not negate the class again.
-    if (members && members->find("{^") != npos) return fail("an invalid Unicode class", size);
+    if (members && members->contains("{^")) return fail("an invalid Unicode class", size);
     take(size);
     facts_.uses_unicode_tables = true;
     facts_.is_undecided = !members || ++classes_ > max_classes;

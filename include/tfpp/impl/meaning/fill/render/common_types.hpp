@@ -115,6 +115,7 @@ inline EvaluatedValue common_value(const std::vector<EvaluatedValue>& values) {
   if (first.kind() != EvaluatedKind::object)
     return EvaluatedValue::unknown(first.type()).never_null();
   std::vector<EvaluatedValue> members;
+  members.reserve(first.size());
   for (std::size_t i = 0; i < first.size(); ++i)
     members.push_back(common_value(column_of(values, i)));
   return rebuilt(first, {}, std::move(members));

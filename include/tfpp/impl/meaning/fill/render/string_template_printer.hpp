@@ -45,7 +45,7 @@ class StringTemplatePrinter {
   /// Returns a quoted string if a heredoc cannot hold the text.
   [[nodiscard]] Code heredoc() const {
     for (const Piece& piece : pieces_)
-      if (piece.sequence.find("<<") != std::string::npos) return quoted();
+      if (piece.sequence.contains("<<")) return quoted();
     std::string source = unquoted();
     const bool ends_in_directive = pieces_.size() > 1 && pieces_.back().literal.empty() &&
                                    pieces_[pieces_.size() - 2].sequence.starts_with('%');

@@ -212,7 +212,7 @@ class CallRequirements {
     if (function_ == nullptr) return TypeRequirements::for_encoding();
     const FunctionSignature signature = function_->signature();
     if (i >= signature.count && !signature.is_variadic) return TypeRequirements::all();
-    if (signature.parameter(i).type.find("any") == std::string_view::npos) return {};
+    if (!signature.parameter(i).type.contains("any")) return {};
     // Other functions give up on a null without a type.
     const bool takes_bare_null = function_->traits.takes_unknown_type || is("can try");
     if (call_.part(i).value.is_null() && !takes_bare_null) return TypeRequirements::all();
