@@ -24,6 +24,8 @@ add_library(tfpp_developer_warnings INTERFACE)
 if(TFPP_STRICT)
   target_compile_options(tfpp_developer_warnings INTERFACE
     -Wall -Wextra -Wpedantic -Wconversion -Wshadow -Werror)
+  # The macros of Boost.Test use __COUNTER__.
+  target_compile_options(tfpp_developer_warnings INTERFACE $<$<CXX_COMPILER_ID:Clang>:-Wno-c2y-extensions>)
 endif()
 
 # The tests are many large programs. These settings halve the time for linking them, and keep g++

@@ -104,7 +104,7 @@ class PathSearch {
   [[nodiscard]] bool may_have_path(const tfpp::ValueReader& value) const {
     if (!value.is_string() && !value.is_expr()) return false;
     const std::string_view text = tfpp::detail::node_of(value).text();
-    const auto has = [&](std::string_view part) { return text.find(part) != std::string::npos; };
+    const auto has = [&](std::string_view part) { return text.contains(part); };
     return has("/") || has("\\") || has("file") || has("local") || (values_ && has("var"));
   }
 

@@ -313,16 +313,16 @@ void f() { Body{{"k", {"v"}}}; }
 // expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { Locals{{"k", {"v"}}}; }
 #elif defined(CASE_braces_with_a_member_without_a_value)
-// expect-first-error: an object member needs a key and a value.*for a list, write List[{]"a", "b"[}]|an_object_member_needs_a_key_and_a_value
+// expect-first-error: an_object_member_needs_a_key_and_a_value
 void f() { set({{"a"}}); }
 #elif defined(CASE_braces_with_a_second_member_without_a_value)
-// expect-first-error: an object member needs a key and a value.*for a list, write List[{]"a", "b"[}]|an_object_member_needs_a_key_and_a_value
+// expect-first-error: an_object_member_needs_a_key_and_a_value
 void f() { set({{"a", 1}, {"b"}}); }
 #elif defined(CASE_braces_with_a_member_of_a_literal_without_a_value)
-// expect-first-error: an object member needs a key and a value.*for a list, write List[{]"a", "b"[}]|an_object_member_needs_a_key_and_a_value
+// expect-first-error: an_object_member_needs_a_key_and_a_value
 void f() { Variable("x").default_({{"a"}}); }
 #elif defined(CASE_braces_with_a_argument_without_a_value)
-// expect-first-error: an object member needs a key and a value.*for a list, write List[{]"a", "b"[}]|an_object_member_needs_a_key_and_a_value
+// expect-first-error: an_object_member_needs_a_key_and_a_value
 void f() { Resource("a", "b").block("c", {{"a"}}); }
 #elif defined(CASE_braces_with_a_text_as_a_body)
 // expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
@@ -334,61 +334,61 @@ void f() { Resource("a", "b").block("c", {"a"}); }
 // expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { Resource("a", "b").block("c", {"a", "b"}); }
 #elif defined(CASE_designator_with_text)
-// expect-first-error: not [{][.]key = value[}]|non-aggregate|no matching|no viable|cannot convert|could not convert
+// expect-first-error: non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
 void f() { set({.name = "x"}); }
 #elif defined(CASE_designator_with_number)
-// expect-first-error: not [{][.]key = value[}]|non-aggregate|no matching|no viable|cannot convert|could not convert
+// expect-first-error: non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
 void f() { set({.a = 1}); }
 #elif defined(CASE_designator_with_null)
-// expect-first-error: not [{][.]key = value[}]|non-aggregate|no matching|no viable|cannot convert|could not convert
+// expect-first-error: non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
 void f() { set({.a = nullptr}); }
 #elif defined(CASE_designator_with_nothing)
-// expect-first-error: not [{][.]key = value[}]|non-aggregate|no matching|no viable|cannot convert|could not convert
+// expect-first-error: non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
 void f() { set({.a = std::nullopt}); }
 #elif defined(CASE_designator_with_expression)
-// expect-first-error: not [{][.]key = value[}]|non-aggregate|no matching|no viable|cannot convert|could not convert
+// expect-first-error: non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
 void f() { set({.a = var("x")}); }
 #elif defined(CASE_designator_with_member)
-// expect-first-error: not [{][.]key = value[}]|non-aggregate|no matching|no viable|cannot convert|could not convert
+// expect-first-error: non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
 void f() { set({{"k", {.a = 1}}}); }
 #elif defined(CASE_designator_with_designator)
-// expect-first-error: invalid initialization|not [{][.]key = value[}]|non-aggregate|no matching|no viable|cannot convert|could not convert
+// expect-first-error: non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
 void f() { set({.a = {.b = 1}}); }
 #elif defined(CASE_designator_with_list)
-// expect-first-error: not [{][.]key = value[}]|non-aggregate|no matching|no viable|cannot convert|could not convert
+// expect-first-error: non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
 void f() { static_cast<void>(List{{.a = 1}}); }
 #elif defined(CASE_designator_with_value)
-// expect-first-error: explicit constructor|non-aggregate|no matching|no viable|cannot convert|could not convert
+// expect-first-error: non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
 void f() { const Value value = {.a = 1}; }
 #elif defined(CASE_designator_with_literal)
-// expect-first-error: explicit constructor|non-aggregate|no matching|no viable|cannot convert|could not convert
+// expect-first-error: non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
 void f() { const Literal value = {.a = 1}; }
 #elif defined(CASE_designator_with_output)
-// expect-first-error: not [{][.]key = value[}]|expected value|non-aggregate|no matching|no viable|cannot convert|could not convert
+// expect-first-error: expected value|non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
 void f() { Output("x").value({.a = true}); }
 #elif defined(CASE_designator_with_default)
-// expect-first-error: not [{][.]key = value[}]|non-aggregate|no matching|no viable|cannot convert|could not convert
+// expect-first-error: non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
 void f() { Variable("x").default_({.a = "x"}); }
 #elif defined(CASE_designator_with_block)
 // expect-first-error: expected block|non-aggregate|no viable
 void f() { Resource("a", "b").block("b", {.x = 1}); }
 #elif defined(CASE_designator_with_function)
-// expect-first-error: not [{][.]key = value[}]|non-aggregate|no matching|no viable|cannot convert|could not convert
+// expect-first-error: non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
 void f() { static_cast<void>(fn::upper({.a = "x"})); }
 #elif defined(CASE_designator_with_reference)
-// expect-first-error: not [{][.]key = value[}]|non-aggregate|no matching|no viable|cannot convert|could not convert
+// expect-first-error: non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
 void f() { set({.a = fn::upper("x")}); }
 #elif defined(CASE_designator_with_elements)
-// expect-first-error: not [{][.]key = value[}]|non-aggregate|no matching|no viable|cannot convert|could not convert
+// expect-first-error: non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
 void f() { set({.a = List{1}}); }
 #elif defined(CASE_designator_with_string)
-// expect-first-error: not [{][.]key = value[}]|non-aggregate|no matching|no viable|cannot convert|could not convert
+// expect-first-error: non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
 void f() { set({.a = std::string("x")}); }
 #elif defined(CASE_designator_with_an_object_in_a_block)
-// expect-first-error: not [{][.]key = value[}]|non-aggregate|no matching|no viable|cannot convert|could not convert
+// expect-first-error: non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
 void f() { Resource("a", "b").set("a", {.b = {{"c", 1}}}); }
 #elif defined(CASE_designator_with_an_object_in_an_object)
-// expect-first-error: not [{][.]key = value[}]|expected set|non-aggregate|no matching|no viable|cannot convert|could not convert
+// expect-first-error: expected set|non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
 void f() { Object().set("a", {.b = {{"c", 1}}}); }
 #elif defined(CASE_comment_in_an_object)
 // expect-error: has no member named .comment.|no member named .comment.

@@ -48,8 +48,8 @@ bool has_advice(const Error& error) {
 /// Returns a reference to a temporary, as a setter of the user's own can.
 template <class T>
 T& dangle(T&& temporary) {
-  return static_cast<T&>(temporary);
-}  // NOLINT(readability-redundant-casting): C++23 would move it.
+  return static_cast<T&>(temporary);  // NOLINT(readability-redundant-casting): else it moves.
+}
 
 template <class T, class Use>
 [[gnu::noinline]] void call_apart(T& dead, const Use& use) {

@@ -45,7 +45,7 @@ std::string some_of(const Names& names) {
 /// Returns a rule of `.gitignore` that matches only this path.
 std::string rule_for(const std::string& path) {
   std::string out = "/";
-  for (const char c : path) out.append(std::string_view("*?![\\").contains(c) ? "" : "\\") += c;
+  for (const char c : path) out.append(std::string_view("*?[\\").contains(c) ? "\\" : "") += c;
   return out;
 }
 
