@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// Clang 16 passes designators to a constructor in another way than g++, which builds the other
+// Clang passes designators to a constructor in another way than g++, which builds the other
 // tests of generated classes. The linter has no such classes. The test fails without them, because
 // it then sees no directive.
 #if __has_include(<fixtures/needs.hpp>)

@@ -13,7 +13,7 @@ output_with() {
 
 output_with >"$work/expected"
 grep -q '^nan is refused' "$work/expected"
-for flag in -ffast-math -D_GLIBCXX_DEBUG; do
+for flag in -fmodules-ts -ffast-math -D_GLIBCXX_DEBUG; do
   output_with "$flag" | diff -u "$work/expected" -
   echo "the same bytes with $flag: passed"
 done

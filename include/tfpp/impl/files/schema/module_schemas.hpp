@@ -124,7 +124,7 @@ class ModuleSchemas final : public SensitiveArguments {
   [[nodiscard]] std::string_view local_name(const grammar::BlockType& row, std::string_view type,
                                             std::string_view name) const;
 
-  /// g++ 13 and later warn if a temporary target goes in where a reference comes out.
+  /// g++ warns if a temporary target goes in where a reference comes out.
   static constexpr Target latest{};
 
   const ProviderSchema& built_in_;

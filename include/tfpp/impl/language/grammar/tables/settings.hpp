@@ -147,7 +147,8 @@ inline constexpr Argument encryption_target_arguments[] = {
     // The form is method.TYPE.NAME.
     {.name = "method"sv, .reading = Reading::traversal},
 };
-extern const BlockType encryption_fallback_block;
+// Without `inline`, g++ 16 crashes under -fmodules-ts, which CMake passes by default.
+extern inline const BlockType encryption_fallback_block;
 inline constexpr NestedBlock encryption_target_blocks[] = {
     {.type = &encryption_fallback_block, .occurrence = Occurrence::optional_once},
 };
