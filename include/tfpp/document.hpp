@@ -170,7 +170,7 @@ class Document : public detail::Printable, private detail::Watched {
   /// Writes the document to a file and returns whether the file changed. Requires <tfpp/save.hpp>,
   /// which has the details.
   template <detail::Included = detail::SaveHeader, class Hcl = detail::HclHeader,
-            bool HasHcl = (requires { sizeof(Hcl); })>
+            bool HasHcl = (requires(Hcl* header) { is_included(header); })>
   bool save(const PathText& path, const SaveOptions& options = {}) const;
 
   /// @name Reading

@@ -20,6 +20,8 @@ void write_hcl(Output& out, const Document& document, const WriteOptions& option
 struct HclHeader {
   static constexpr auto write = write_hcl;
 };
+/// Tells `Document::save` of this header. A test for a complete type would make g++ warn here.
+void is_included(HclHeader*);
 
 /// Returns the document in either syntax.
 std::string text_in_syntax(const Document& document, const WriteOptions& options, Syntax syntax);
