@@ -251,8 +251,11 @@ class OfflineSession {
       schemas_ = result.schemas = *schemas;
     // A plan that was refused has not come to all instances.
     has_seen_all_ = has_seen_all_ && result.json.exists();
-    outputs_.reset();
-    if (result.ok) outputs_.emplace(planner.outputs().begin(), planner.outputs().end());
+    if (result.ok) {
+      outputs_.emplace(planner.outputs().begin(), planner.outputs().end());
+    } else {
+      outputs_.reset();
+    }
     TestComparison(options_, inputs_, module, states).complete(result);
     auto origin = std::make_shared<PlanOrigin>(planner.origin());
     origin->root = root_;
