@@ -313,16 +313,16 @@ void f() { Body{{"k", {"v"}}}; }
 // expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { Locals{{"k", {"v"}}}; }
 #elif defined(CASE_braces_with_a_member_without_a_value)
-// expect-first-error: an_object_member_needs_a_key_and_a_value
+// expect-first-error: an object member needs a key and a value.*for a list, write List[{]"a", "b"[}]|an_object_member_needs_a_key_and_a_value
 void f() { set({{"a"}}); }
 #elif defined(CASE_braces_with_a_second_member_without_a_value)
-// expect-first-error: an_object_member_needs_a_key_and_a_value
+// expect-first-error: an object member needs a key and a value.*for a list, write List[{]"a", "b"[}]|an_object_member_needs_a_key_and_a_value
 void f() { set({{"a", 1}, {"b"}}); }
 #elif defined(CASE_braces_with_a_member_of_a_literal_without_a_value)
-// expect-first-error: an_object_member_needs_a_key_and_a_value
+// expect-first-error: an object member needs a key and a value.*for a list, write List[{]"a", "b"[}]|an_object_member_needs_a_key_and_a_value
 void f() { Variable("x").default_({{"a"}}); }
 #elif defined(CASE_braces_with_a_argument_without_a_value)
-// expect-first-error: an_object_member_needs_a_key_and_a_value
+// expect-first-error: an object member needs a key and a value.*for a list, write List[{]"a", "b"[}]|an_object_member_needs_a_key_and_a_value
 void f() { Resource("a", "b").block("c", {{"a"}}); }
 #elif defined(CASE_braces_with_a_text_as_a_body)
 // expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
