@@ -355,7 +355,7 @@ void f() { set({{"k", {.a = 1}}}); }
 // expect-first-error: non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
 void f() { set({.a = {.b = 1}}); }
 #elif defined(CASE_designator_with_list)
-// expect-first-error: non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
+// expect-first-error: deduction failed|non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
 void f() { static_cast<void>(List{{.a = 1}}); }
 #elif defined(CASE_designator_with_value)
 // expect-first-error: non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
@@ -367,7 +367,7 @@ void f() { const Literal value = {.a = 1}; }
 // expect-first-error: expected value|non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
 void f() { Output("x").value({.a = true}); }
 #elif defined(CASE_designator_with_default)
-// expect-first-error: non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
+// expect-first-error: expected default_|non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
 void f() { Variable("x").default_({.a = "x"}); }
 #elif defined(CASE_designator_with_block)
 // expect-first-error: expected block|non-aggregate|no viable
@@ -385,7 +385,7 @@ void f() { set({.a = List{1}}); }
 // expect-first-error: non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
 void f() { set({.a = std::string("x")}); }
 #elif defined(CASE_designator_with_an_object_in_a_block)
-// expect-first-error: non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
+// expect-first-error: expected set|non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
 void f() { Resource("a", "b").set("a", {.b = {{"c", 1}}}); }
 #elif defined(CASE_designator_with_an_object_in_an_object)
 // expect-first-error: expected set|non-aggregate|invalid initialization|no matching|no viable|cannot convert|could not convert
