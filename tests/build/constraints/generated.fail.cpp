@@ -449,7 +449,7 @@ void f() { (void)network::Module("a", {.owner = "o", .cidr = "c"}); }
 #ifdef CASE_required_block_in_its_setter
 // expect-short-error: write Site\("name", \{.limits = \{.region = \{.mode = \.\.\.}}, .methods = \.\.\., .origin
 void f() {
-  Site("a", {.limits = {.region = {.mode = "m"}}, .methods = {"a"}}).origin({.host = "h"});
+  (void)Site("a", {.limits = {.region = {.mode = "m"}}, .methods = {"a"}}).origin({.host = "h"});
 }
 #endif
 
@@ -544,7 +544,7 @@ void f() { (void)Server("a", {.name = "n", .boot = {.key = "k", .size = 1}}); }
 #endif
 
 #ifdef CASE_designator_with_a_temporary_string
-// expect-first-error: deleted function|explicit constructor|required arguments go in braces
+// expect-first-error: no matching function|required arguments go in braces
 void f(Server& s) { s.name({.text = std::string("a")}); }
 #endif
 
