@@ -65,7 +65,7 @@ Value f() { return app::Hosts(); }
 // expect-first-error: has its own tag_invoke.*value_from.*emit_value
 Value f() { return app::Port(); }
 #elif defined(CASE_variant)
-// expect-error: has its own tag_invoke.*value_from.*emit_value
+// expect-first-error: has its own tag_invoke.*value_from.*emit_value
 Value f() { return app::Zone(); }
 #elif defined(CASE_block)
 // expect-first-error: has its own tag_invoke.*value_from.*emit_value

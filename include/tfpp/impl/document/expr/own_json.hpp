@@ -48,7 +48,7 @@ concept Reads =
 
 /// Fails to compile if `T` has its own conversion to JSON.
 template <class T, bool HasWriter = Writes<T>>
-constexpr void reject_writer() noexcept {
+constexpr auto reject_writer() noexcept {  // With `auto`, this error comes before any other.
   static_assert(!HasWriter,
                 "this type has its own tag_invoke, which tfpp does not call: include "
                 "<tfpp/json.hpp> and pass boost::json::value_from(x), or define "
