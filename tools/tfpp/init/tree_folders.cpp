@@ -58,7 +58,7 @@ std::set<std::string> module_files_of(const SourceTree& tree) {
 [[noreturn]] void reject_empty_tree(const SourceTree& tree) {
   for (const auto& [path, reason] : tree.left_out) {
     if (reason != Omission::ignored || !is_module_file(path)) continue;
-    const std::string folder = !path.contains('/') ? "" : path.substr(0, path.find('/'));
+    const std::string folder = path.contains('/') ? path.substr(0, path.find('/')) : "";
     throw CommandError(joined(
         {"no configuration files found in ", tree.shown("."),
          " but those that Git ignores, such as ", path,

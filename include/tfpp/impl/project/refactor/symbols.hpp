@@ -39,7 +39,7 @@ struct ValueSymbol {
 
   /// Shortens a description, and keeps `unseen`.
   static std::string digest_of(std::string_view text) {
-    return fingerprint(text).append(!text.contains(unseen) ? 0 : 1, unseen);
+    return fingerprint(text).append(text.contains(unseen) ? 1 : 0, unseen);
   }
 
   static std::string without_addresses(std::string text) {

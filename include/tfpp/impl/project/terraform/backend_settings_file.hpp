@@ -69,7 +69,7 @@ inline std::string backend_settings_text(
     if (!text::is_identifier(name)) {
       // What follows an equals sign is a misplaced value, and may be a secret.
       fail({"init: \"", text::printable(name.substr(0, name.find('='))),
-            !name.contains('=') ? "" : "=...",
+            name.contains('=') ? "=..." : "",
             "\" in backend_config is not the name of a setting; write {\"bucket\", \"state\"}"});
     }
     (out += name) += " = ";

@@ -116,7 +116,7 @@ inline std::optional<Fields> parse_fields(std::string_view text, unsigned field_
 inline std::optional<Prefix> parse_address(std::string_view text) {
   const std::size_t gap = text.find("::");
   if (gap == std::string_view::npos) {
-    const unsigned width = !text.contains(':') ? v4_width : v6_width;
+    const unsigned width = text.contains(':') ? v6_width : v4_width;
     const std::optional<Fields> all = parse_fields(text, width == v4_width ? 8 : 16);
     if (!all || all->width != width) return std::nullopt;
     return Prefix{all->value, width, width};

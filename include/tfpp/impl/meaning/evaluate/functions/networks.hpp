@@ -170,7 +170,7 @@ inline CallResult contains(const FunctionCall& call) {
   call.budget().spend(call[1].weight());
   const std::string& given = call[1].as_string();
   const std::optional<Prefix> inner =
-      !given.contains('/') ? parse_address(given) : parse_prefix(given);
+      given.contains('/') ? parse_prefix(given) : parse_address(given);
   if (!inner) return fail("expected an IP address or prefix, but found " + call.shown(given));
   if (inner->is_v4() != network->is_v4()) {
     return fail(joined({call.shown(call[0].as_string()), " and ", call.shown(given),

@@ -169,7 +169,7 @@ inline CallResult yamldecode(const FunctionCall& call) {
 
 inline YamlEvent yaml_string(const std::string& value) {
   using enum YamlEvent::Style;
-  return {YamlEvent::Kind::scalar, !value.contains('\n') ? quoted : block, value};
+  return {YamlEvent::Kind::scalar, value.contains('\n') ? block : quoted, value};
 }
 
 inline void append_yaml_events(std::vector<YamlEvent>& events, const EvaluatedValue& value) {
