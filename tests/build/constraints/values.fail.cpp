@@ -324,6 +324,10 @@ void f() { Variable("x").default_({{"a"}}); }
 #elif defined(CASE_braces_with_a_argument_without_a_value)
 // expect-first-error: an object member needs a key and a value.*for a list, write List[{]"a", "b"[}]|an_object_member_needs_a_key_and_a_value
 void f() { Resource("a", "b").block("c", {{"a"}}); }
+#elif defined(CASE_braces_with_a_member_without_a_value_in_a_file_about_type_traits)
+// expect-first-error: an object member needs a key and a value.*for a list, write List[{]"a", "b"[}]|an_object_member_needs_a_key_and_a_value
+#line 1 "type_traits/my_type_traits.cpp"
+void f() { set({{"a"}}); }
 #elif defined(CASE_braces_with_a_text_as_a_body)
 // expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { Body{"a"}; }

@@ -61,7 +61,9 @@ template <bool>
 consteval const char* an_object_member_needs_a_key_and_a_value(
     std::source_location use = std::source_location::current()) {
   const std::string_view file = use.file_name();
-  if (file.ends_with("value_view.hpp") || file.contains("type_traits")) return nullptr;
+  if (file.ends_with("expr/value_view.hpp") || file.ends_with("/type_traits") ||
+      file.contains("/__type_traits/"))
+    return nullptr;
   throw Error(R"(write {"key", value}; for a list, write List{"a", "b"})");
 }
 #else
