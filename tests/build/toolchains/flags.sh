@@ -34,6 +34,13 @@ const tfpp::Expr larger = (tfpp::fn::max)(1, 2);
 END
 echo 'after the macros of Qt and Windows: passed'
 
+g++ -std=c++23 -Iinclude -DTFPP_SEPARATE_COMPILATION -Werror -fsyntax-only -x c++ - <<'END'
+#include <tfpp/tfpp.hpp>
+void save(const tfpp::Document& document) { document.save("main.tf.json"); }
+#include <tfpp/write_hcl.hpp>
+END
+echo 'a save before write_hcl.hpp gives no warning: passed'
+
 errors=$(! g++ -std=c++20 -Iinclude -fsyntax-only tests/build/toolchains/flags.cpp 2>&1)
 [[ $(grep -c 'error:' <<<"$errors") == 2 && $(grep -m 1 'error:' <<<"$errors") == *'compile with -std=c++23'* ]]
 echo 'C++20 gets the remedy: passed'
