@@ -35,8 +35,7 @@ resource "a_b" "off" {
   count = var.on ? 1 : 0
   key   = local.secret
 }
-module "each" {
-  source   = "./m"
+resource "a_b" "each" {
   for_each = { for o in a_b.off : o.id => o }
 }
 import {
@@ -50,7 +49,7 @@ import {
 resource "a_b" "on" {
   count      = var.on ? 0 : 1
   other      = local.id # goes too
-  depends_on = [a_b.off, module.each, u.v]
+  depends_on = [a_b.off, a_b.each, u.v]
   lifecycle {
     replace_triggered_by = [a_b.off[0].id]
   }
@@ -73,6 +72,16 @@ BOOST_AUTO_TEST_CASE(a_move_to_a_dropped_block_stays_and_an_import_fails) {
   BOOST_TEST(rendered_hcl(off + moved, Object()) == moved);
   BOOST_TEST(has(rendered_hcl(off + "import {\nto = a_b.c[0]\nid = 1\n}\n", Object()),
                  "its target has no instances"));
+}
+
+BOOST_AUTO_TEST_CASE(a_module_call_without_instances_stays) {
+  for (const std::string repetition :
+       {"count = var.on ? 1 : 0", "for_each = var.on ? { a = 1 } : {}"}) {
+    const Document doc = render_template(
+        template_of("variable \"on\" {}\nmodule \"m\" {\nsource = \"./m\"\n" + repetition + "\n}"),
+        {{"on", false}});
+    BOOST_TEST(doc.blocks("module").size() == 1U, repetition);
+  }
 }
 
 BOOST_AUTO_TEST_CASE(a_block_that_guards_its_destruction_stays_valid, *needs_terraform()) {

@@ -323,6 +323,16 @@ BOOST_AUTO_TEST_CASE(linked_libraries_change_no_byte, *needs_linked_libraries())
   BOOST_TEST(rest_of("length(var.name) / 3") == "4 / 3");
 }
 
+BOOST_AUTO_TEST_CASE(a_type_keeps_a_keyword_that_also_names_an_iterator) {
+  BOOST_TEST(rest_of("[for number in [var.name] : convert(u.v[number], number)]") ==
+             R"([convert(u.v["jobs"], number)])");
+  BOOST_TEST(rest_of("[for string in [var.name] : convert(u.v[string], list(string))]") ==
+             R"([convert(u.v["jobs"], list(string))])");
+  BOOST_TEST(rest_of("[for bool in u.v.all : convert([bool, var.on], set(bool))]") ==
+             "[for bool in u.v.all : convert([bool, true], set(bool))]");
+  BOOST_TEST(rest_of("[for string in [var.on] : convert(string, string)]") == R"(["true"])");
+}
+
 BOOST_AUTO_TEST_CASE(a_certain_failure_names_its_line) {
   BOOST_TEST(rest_of("var.empty[0]").starts_with("main.tf:16: cannot render a_b.r: Invalid index"));
   BOOST_TEST(rest_of("[\n1,\na_b.off[0].id]").starts_with("main.tf:18: "));

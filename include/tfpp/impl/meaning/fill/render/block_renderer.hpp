@@ -79,8 +79,9 @@ class BlockRenderer {
 
   /// Returns whether the block has a say in how the instances in a state are destroyed.
   bool matters_without_instances() {
-    // A trigger needs its action.
-    return top_level_.row() == grammar::action_block || has_block_for_destruction(top_level_);
+    // A trigger needs its action. A called module is not read, so it may have such blocks.
+    return top_level_.row() == grammar::action_block || top_level_.row() == grammar::module_block ||
+           has_block_for_destruction(top_level_);
   }
 
   bool has_block_for_destruction(BlockRef parent) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/stack.hpp>
+#include <tfpp/impl/language/grammar/type_keywords.hpp>
 #include <tfpp/impl/language/hcl/comments.hpp>
 #include <tfpp/impl/language/syntax/template_parts.hpp>
 #include <tfpp/impl/meaning/fill/render/call_reducer.hpp>
@@ -144,13 +145,23 @@ class ExpressionReducer final : public Reduction {
     return unless_failure_is_lost(term, CallReducer(term).reduce(), term.parts().size());
   }
 
+  /// Returns whether the second operand of `node` is a type, such as `number` or `list(string)`. It
+  /// keeps its text, because its keywords do not refer to an iterator of the same name.
+  static bool is_type_argument(const SyntaxNode& node, const SyntaxNode& operand) {
+    return node.kind() == SyntaxKind::call &&
+           function_traits(without_core(node.text())).takes_type &&
+           (operand.kind() == SyntaxKind::reference || operand.kind() == SyntaxKind::call) &&
+           type_keyword(operand.text()) != TypeKeyword::none;
+  }
+
   /// Reduces the elements, members or arguments of a node, and gives each its comments.
   TermContent commented_operands(const SyntaxNode& node) {
     TermContent content;
     std::size_t done = node.begin_offset() + 1;
     for (SyntaxNode::Iterator child = node.begin(); child != node.end(); ++child) {
       const SyntaxNode first = *child;
-      TermPart part{reduce(first)};
+      const bool is_type = content.parts.size() == 1 && is_type_argument(node, first);
+      TermPart part{is_type ? at(first, {.cannot_fail = true}) : reduce(first)};
       if (node.kind() == SyntaxKind::object) {
         part.key = shared(part.term);
         part.term = reduce(*++child);
