@@ -13,6 +13,7 @@ builds, and 99 % of them must keep every byte.
 import argparse
 import json
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -98,7 +99,8 @@ def measure(arguments: argparse.Namespace, scratch: Path) -> bool:
     programs = convert(tfpp, trees, sorted({file.parent for name in names for file in files[name]}))
     program = build(programs, arguments.archive, arguments.include, scratch)
 
-    differing = 0
+    # `tfpp diff` also compares the files that a configuration reads, which no program writes.
+    shutil.copytree(trees, results, symlinks=True, ignore=shutil.ignore_patterns("*.tf", "*.tf.json", ".git"))
     for index, (folder, text) in enumerate(programs.items()):
         kept = scratch / "programs" / folder
         kept.mkdir(parents=True, exist_ok=True)
@@ -107,6 +109,13 @@ def measure(arguments: argparse.Namespace, scratch: Path) -> bool:
         done = run_folder(program, index, trees / folder, results / folder)
         if done.returncode != 0:
             sys.exit(f"the program for {folder} failed:\n{done.stderr}")
+    converted = [file for name in names for file in files[name] if file.parent in programs]
+    changed = [file for file in converted
+               if (trees / file).read_bytes() != (results / f"{file}.rewritten").read_bytes()]
+    for file in list(results.rglob("*.rewritten")):
+        file.unlink()
+
+    differing = 0
     for folder in programs:
         done = run(tfpp, "diff", trees / folder, results / folder)
         if done.returncode != 0:
@@ -121,9 +130,6 @@ def measure(arguments: argparse.Namespace, scratch: Path) -> bool:
     for name, score in (*scores.items(), ("total", total)):
         print(f"{name:{max(map(len, names))}} {score}")
     print(f"{differing} of {len(programs)} folders differ")
-    converted = [file for name in names for file in files[name] if file.parent in programs]
-    changed = [file for file in converted
-               if (trees / file).read_bytes() != (results / f"{file}.rewritten").read_bytes()]
     for file in changed:
         print(f"rewriting changes: {file}")
     print(f"rewriting keeps every byte of {len(converted) - len(changed)} of {len(converted)} files")
