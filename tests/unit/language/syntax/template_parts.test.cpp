@@ -105,6 +105,16 @@ BOOST_AUTO_TEST_CASE(heredocs_end_at_a_line_with_only_the_delimiter) {
   BOOST_TEST(native("\"${<<A\n\"\nA\n}\"") == "text \"\n");
 }
 
+BOOST_AUTO_TEST_CASE(a_wrong_first_line_of_a_heredoc_is_explained) {
+  for (const std::string_view text :
+       {"<<E \na\nE\n", "<<-E\t\na\nE\n", "<<E # b\na\nE\n", "<< E\na\nE\n", "<<\"E\"\na\nE\n"}) {
+    const ParsedSyntax parsed = parse_expression(text);
+    BOOST_TEST_REQUIRE(!parsed.ok(), text);
+    BOOST_TEST(parsed.problems().front().summary == "Invalid expression", text);
+    BOOST_TEST(parsed.problems().front().detail.contains("not even a space"), text);
+  }
+}
+
 BOOST_AUTO_TEST_CASE(indented_heredocs_lose_their_common_indentation) {
   BOOST_TEST(native("<<-E\n  a\n    b\n  E\n") == "text a\n  b\n");
   BOOST_TEST(native("<<-E\n  a\n b\n  E\n") == "text  a\nb\n");

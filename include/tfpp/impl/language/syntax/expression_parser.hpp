@@ -193,6 +193,11 @@ class ExpressionParser {
         return placeholder(builder_,
                            tokens_.fail(tokens_.peek(), "Missing expression",
                                         "expected an expression, but found the end of the input"));
+      case TokenType::less:
+        return placeholder(builder_,
+                           tokens_.fail(tokens_.peek(), "Invalid expression",
+                                        "expected an expression; a heredoc starts like <<EOT, with "
+                                        "nothing after the name, not even a space"));
       default:
         return placeholder(
             builder_, tokens_.fail(tokens_.peek(), "Invalid expression", "expected an expression"));
