@@ -136,6 +136,14 @@ BOOST_AUTO_TEST_CASE(diff_resolves_paths_as_terraform_does) {
   BOOST_TEST(result.out == "~ file b.txt\n~ file m/a.txt\n");
 }
 
+BOOST_AUTO_TEST_CASE(diff_ignores_the_layout_of_a_module_that_names_its_own_directory) {
+  const Sandbox box(Files{{"old/web/main.tf", R"(locals { a = "${path.module}/../web" })"},
+                          {"old/web/a.js", "a"}});
+  const ProcessResult result = box.run(
+      "cp -r old new; echo >>new/web/main.tf; echo >new/web/a.js; tfpp diff old/web new/web");
+  BOOST_TEST(result.out == "~ file a.js\n");
+}
+
 BOOST_AUTO_TEST_CASE(a_recursive_diff_prints_a_change_of_several_roots_once) {
   const auto queues = [](const std::string& size) {
     std::string text;

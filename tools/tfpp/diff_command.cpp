@@ -356,13 +356,14 @@ class TreeComparison {
     for (const auto& [file, sign] :
          differing_files(needed, filesystem_path(old_path), filesystem_path(new_path))) {
       const std::string path = file.empty() ? new_path : path_below(new_path, file);
-      // A pattern may also match the files that are compared by their meaning.
+      // A pattern, or a path to the module's own directory, may also match the files that are
+      // compared by their meaning.
       const tfpp::detail::FileName known(file);
       const bool is_beside =
           relative == "." && (file.find('/') == std::string::npos || file.starts_with("tests/"));
       const bool is_compared =
-          !needed.is_module && !needed.pattern.empty() &&
-          (known.is_configuration() || (known.suffixes != nullptr && is_beside));
+          !needed.is_module && ((known.is_configuration() && !needed.pattern.empty()) ||
+                                (known.suffixes != nullptr && is_beside));
       if (is_compared || (is_unknown && sign != '~') || !files_.insert(identity_of(path)).second)
         continue;
       const std::string shown =
