@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/compare.hpp>
 #include <tfpp/edit.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
