@@ -38,6 +38,11 @@ void print(const Verdict& verdict, std::string_view root, std::string_view subje
 
 void judge(const std::string& root, const Schemas& schemas, const Deployment& deployment) {
   const LoadedDirectory loaded = load_directory(root);
+  if (!loaded) {
+    std::cout << "invalid\t" << root << "\t\n";
+    std::cerr << "== " << root << ": invalid\n" << loaded.diagnostics();
+    return;
+  }
   const Stack stack = planned(loaded, schemas, deployment);
   if (!stack.plan) {
     CheckOptions options{.schemas = &schemas};

@@ -41,7 +41,7 @@ Values values_for(const tfpp::Document& model, const tfpp::VariableValues& file)
   for (const tfpp::BlockView& variable : model.variables()) {
     if (is_secret(variable)) continue;
     const std::string name(variable.label(0));
-    if (const auto given = file.get(name)) {
+    if (const auto given = file.get(name); given.exists()) {
       values.given.set(name, given);
       values.with_defaults.set(name, given);
     } else {
