@@ -164,12 +164,14 @@ class Sweep:
         folder.mkdir()
         number = (NATIVE + JSON).index(suffix_of(path))
         steps = [("json", JSON[number % 3]), ("hcl", NATIVE[number % 3])][::1 if number < 3 else -1]
-        source = path
+        # `tfpp diff` also compares the called modules, so both sides must lack them.
+        source = original = folder / ".original" / path.name
+        write(original, read(path))
         for command, suffix in steps:
             target = folder / (path.name.removesuffix(suffix_of(path)) + suffix)
             result = run(self.tool, command, source, "-o", target,
                          "--target=terraform:1.11" if self.schemas else target_flag(), *self.schemas)
-            if source == path and b"has errors" in result.stderr:
+            if source == original and b"has errors" in result.stderr:
                 return ("does not load",)
             if result.returncode == 0:
                 result = run(self.tool, "diff", source, target, *self.schemas)

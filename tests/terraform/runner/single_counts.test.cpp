@@ -60,7 +60,8 @@ BOOST_AUTO_TEST_CASE(a_move_to_the_first_instance_keeps_each_object) {
 
   Document next = render_template(load(model, {.name = "a.tf"}).value(), {{"n", 1}});
   next.save(folder.path() / "main.tf");
-  BOOST_TEST(testing::count_is(app.plan(), testing::destroys("*"), 2));
+  // Terraform also destroys the module's resource, which OpenTofu moves by itself.
+  BOOST_TEST(testing::count_is(app.plan(), testing::destroys("terraform_data.db"), 1));
   for (const std::string address : {"terraform_data.plain", "terraform_data.db", "module.m"})
     next.add(Moved(address, address + "[0]"));
   next.save(folder.path() / "main.tf");
