@@ -8,9 +8,10 @@
 namespace tfpp {
 
 /// Returns `model` with `values` in place of its variables. It evaluates the conditions and loops
-/// that depend only on those values, and removes null arguments and blocks without instances. The
-/// rest keeps its order and comments, and no address changes. Reads no file. Takes time linear in
-/// the sizes of the model and the result.
+/// that depend only on those values. It removes null arguments and blocks without instances, except
+/// for module calls and blocks with settings for their destruction. The rest keeps its order and
+/// comments, and no address changes. Reads no file. Takes time linear in the sizes of the model and
+/// the result.
 ///
 ///     // name = var.fifo ? "${var.name}.fifo" : var.name
 ///     render_template(model, {{"name", "jobs"}, {"fifo", true}});  // name = "jobs.fifo"

@@ -142,6 +142,10 @@ BOOST_AUTO_TEST_CASE(diff_ignores_the_layout_of_a_module_that_names_its_own_dire
   const ProcessResult result = box.run(
       "cp -r old new; echo >>new/web/main.tf; echo >new/web/a.js; tfpp diff old/web new/web");
   BOOST_TEST(result.out == "~ file a.js\n");
+  // Nothing else compares a hidden file, or the neighbors of a single file.
+  BOOST_TEST(has(box.run("echo >old/web/.b.tf; tfpp diff old/web new/web").out, "- file .b.tf"));
+  BOOST_TEST(has(box.run("echo >old/web/c.tf; tfpp diff old/web/main.tf new/web/main.tf").out,
+                 "- file c.tf"));
 }
 
 BOOST_AUTO_TEST_CASE(a_recursive_diff_prints_a_change_of_several_roots_once) {

@@ -359,8 +359,9 @@ class TreeComparison {
       // A pattern, or a path to the module's own directory, may also match the files that are
       // compared by their meaning.
       const tfpp::detail::FileName known(file);
-      const bool is_beside =
-          relative == "." && (file.find('/') == std::string::npos || file.starts_with("tests/"));
+      const bool is_beside = before.is_directory && after.is_directory && relative == "." &&
+                             !file.starts_with('.') &&
+                             (file.find('/') == std::string::npos || file.starts_with("tests/"));
       const bool is_compared =
           !needed.is_module && ((known.is_configuration() && !needed.pattern.empty()) ||
                                 (known.suffixes != nullptr && is_beside));

@@ -18,7 +18,7 @@ using tfpp_test::needs_terraform;
 
 constexpr const char* model = R"(
 variable "disk" { default = null }
-variable "name" { default = "" }
+variable "name" { default = "none" }
 module "db" {
   source = "./db"
   count  = var.disk == null ? 0 : 1
@@ -30,8 +30,8 @@ constexpr const char* database = R"(
 variable "size" { type = number }
 variable "name" {
   validation {
-    condition     = var.name != ""
-    error_message = "The name is empty."
+    condition     = var.name != "none"
+    error_message = "The name is missing."
   }
 }
 resource "terraform_data" "disk" {

@@ -113,6 +113,8 @@ BOOST_AUTO_TEST_CASE(a_wrong_first_line_of_a_heredoc_is_explained) {
     BOOST_TEST(parsed.problems().front().summary == "Invalid expression", text);
     BOOST_TEST(parsed.problems().front().detail.contains("not even a space"), text);
   }
+  const ParsedSyntax stray = parse_expression("1 + < 2");
+  BOOST_TEST(stray.problems().front().detail == "expected an expression");
 }
 
 BOOST_AUTO_TEST_CASE(indented_heredocs_lose_their_common_indentation) {

@@ -76,11 +76,13 @@ BOOST_AUTO_TEST_CASE(a_move_to_a_dropped_block_stays_and_an_import_fails) {
 
 BOOST_AUTO_TEST_CASE(a_module_call_without_instances_stays) {
   for (const std::string repetition :
-       {"count = var.on ? 1 : 0", "for_each = var.on ? { a = 1 } : {}"}) {
+       {"count = var.on ? 1 : 0", "for_each = var.on ? { a = 1 } : {}",
+        "for_each = var.on ? a_b.c.names : []"}) {
     const Document doc = render_template(
         template_of("variable \"on\" {}\nmodule \"m\" {\nsource = \"./m\"\n" + repetition + "\n}"),
         {{"on", false}});
     BOOST_TEST(doc.blocks("module").size() == 1U, repetition);
+    BOOST_TEST(check(doc).text() == "", repetition);
   }
 }
 

@@ -193,15 +193,18 @@ class ExpressionParser {
         return placeholder(builder_,
                            tokens_.fail(tokens_.peek(), "Missing expression",
                                         "expected an expression, but found the end of the input"));
-      case TokenType::less:
-        return placeholder(builder_,
-                           tokens_.fail(tokens_.peek(), "Invalid expression",
-                                        "expected an expression; a heredoc starts like <<EOT, with "
-                                        "nothing after the name, not even a space"));
       default:
-        return placeholder(
-            builder_, tokens_.fail(tokens_.peek(), "Invalid expression", "expected an expression"));
+        return invalid_expression();
     }
+  }
+
+  constexpr SyntaxIndex invalid_expression() {
+    const Token token = tokens_.peek();
+    const char* const detail =
+        token.type == TokenType::less && tokens_.source().substr(token.begin).starts_with("<<")
+            ? "a heredoc starts like <<EOT, with nothing after the name, not even a space"
+            : "expected an expression";
+    return placeholder(builder_, tokens_.fail(token, "Invalid expression", detail));
   }
 
   constexpr SyntaxIndex word() {

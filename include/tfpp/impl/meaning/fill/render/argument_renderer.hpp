@@ -57,7 +57,7 @@ class ArgumentRenderer {
   [[nodiscard]] bool needs_guard(BlockRef block, ArgumentRef argument, const Term& term) const {
     const ValuePlace place = place_of(block, argument);
     if (is_in_dynamic_block_ || !term.depends_on_values || !guard_.covers(place)) return false;
-    if (term.failure) return true;
+    if (term.failure || is_call_without_instances(block)) return true;
     const bool is_validated = !is_built_in_resource(block);
     if (instances_ == Instances::none && is_validated && is_null_or_empty(term.value)) return true;
     if (instances_ == Instances::maybe && term.has_constant_value()) return false;
@@ -111,6 +111,11 @@ class ArgumentRenderer {
     return !listed->required && listed->role == grammar::Role::none;
   }
 
+  /// The module may have any validation, and the values of such a call are often placeholders.
+  [[nodiscard]] bool is_call_without_instances(BlockRef block) const {
+    return instances_ == Instances::none && block.row() == grammar::module_block;
+  }
+
   Value printed(const Term& term, const TypeRequirements& requirements) {
     return ArgumentWriter::expression_of(context_.printer.print(term, requirements));
   }
@@ -119,7 +124,8 @@ class ArgumentRenderer {
     // A provisioner for destroying still runs for the instances that a state has.
     const bool is_for_provider =
         allows_unlisted_blocks(block.row()) || block.row() == grammar::dynamic_block;
-    if (instances_ == Instances::none && is_for_provider) return guard_.no_value();
+    if ((instances_ == Instances::none && is_for_provider) || is_call_without_instances(block))
+      return guard_.no_value();
     return guard_.around(printed(term, requirements));
   }
 

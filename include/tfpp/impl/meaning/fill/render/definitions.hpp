@@ -163,8 +163,10 @@ class Definitions {
     } else if (definition.role() == grammar::Role::import_for_each) {
       RenderErrors::reject(check_import_for_each(term.value));
     } else if (!is_empty_collection(term.value)) {
-      // An empty tuple may have been a set by the type of a dropped branch.
       RenderErrors::reject(check_for_each(term.value));
+    } else if (term.depends_on_values && term.value.kind() == EvaluatedKind::tuple) {
+      // It may have been a set by the type of a dropped branch, and Terraform rejects a tuple.
+      term = mark_dependent_and_fold(object_term({}));
     }
     definition.instances = instances_for(size);
     if (definition.instances == Instances::none &&
