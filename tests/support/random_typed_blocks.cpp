@@ -257,7 +257,11 @@ bool RandomBody::add_typed(tfpp::Provisioner& block, std::string_view name, int 
 
 bool RandomBody::set_typed(tfpp::Dynamic& block, std::string_view name, int depth) {
   if (name == "for_each") return done(block.for_each(values_.instances(depth)));
-  if (name == "iterator") return done(block.iterator(values_.identifier()));
+  if (name == "iterator") {
+    // Writing rejects an iterator that hides the `each` of a random expression.
+    const std::string iterator(values_.identifier());
+    return done(block.iterator(iterator == "each" ? "item" : iterator));
+  }
   if (name == "labels") return done(block.labels(tfpp::List{values_.value(depth), "x"}));
   return false;
 }
@@ -269,7 +273,7 @@ bool RandomBody::add_typed(tfpp::Dynamic& block, std::string_view name, int dept
   if (!tfpp::detail::store_of(block).find_value("iterator")) return done(block.content(own));
   block.content([&](tfpp::Body& body, const tfpp::Iterator& iterator) {
     body = own;
-    // The iterator may be named `each`.
+    // An enclosing block may have the same iterator.
     body.set("key", as_is(iterator.key)).set("own_value", as_is(iterator.value.attr("x")));
   });
   return true;
