@@ -27,7 +27,7 @@ void require(bool condition) {
 void exercise(const tfpp::Schemas& schemas) {
   static_cast<void>(tfpp::diff(schemas, schemas));
   for (const tfpp::ProviderSchema& provider : schemas.providers())
-    require(!tfpp::SchemaType(provider.record()).text().empty());
+    require(!tfpp::SchemaType(tfpp::detail::Access::record(provider)).text().empty());
   require(!tfpp::detail::pack(schemas).empty());
 }
 
