@@ -272,6 +272,11 @@ class CheckDiagnostics {
         places_.try_emplace(around.document, *around.document).first->second;
     if (places.native()) adapt_to_native(diagnostic);
     const auto span = places.find(part);
+    // A repeated key is loaded as blocks, but is an unknown property to Terraform like any other.
+    if (const BlockRef nested = part.node.as_block();
+        span && !places.native() && nested && nested.row() == grammar::provider_nested_block &&
+        diagnostic.violates(rules::unsupported_block))
+      diagnostic.summary = rules::unsupported_argument.summary;
     // A file with errors may have lost the very flag that marks a secret.
     if (span && DocumentAccess::source(*around.document).has_errors) {
       places.source().locate(diagnostic, span->begin, span->end);

@@ -35,6 +35,11 @@ BOOST_AUTO_TEST_CASE(reports_unknown_and_missing_names_at_every_depth) {
              "(Deprecated Resource); (Missing required argument)");
 }
 
+BOOST_AUTO_TEST_CASE(a_repeated_unknown_key_has_the_summary_of_a_single_one) {
+  BOOST_TEST(summaries(server(R"("dsik":{},"dsik":{})")) ==
+             std::string(extraneous) + "; " + extraneous);
+}
+
 BOOST_AUTO_TEST_CASE(counts_blocks) {
   BOOST_TEST(summaries(shapes_file("cluster", R"("node":{},"leader":{})")) ==
              "Insufficient node blocks");
