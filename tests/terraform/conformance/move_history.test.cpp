@@ -14,6 +14,7 @@
 
 #include <cstddef>
 #include <map>
+#include <regex>
 #include <set>
 #include <string>
 #include <vector>
@@ -130,11 +131,25 @@ provider "terraform" { alias = "west" }
     Root root("root");
     for (const auto& [path, text] : files) root.file(path, text);
     const Project project = Project().add(root);
-    const ProjectOptions options = tfpp_test::accepting_all();
-    SaveReport report = project.save(out_.path(), options);
+    ProjectOptions options = tfpp_test::accepting_all();
+    SaveReport report = save_with_answer(project, options);
     BOOST_TEST(project.is_current(out_.path(), options));
     BOOST_TEST_REQUIRE(directory_.init({.run = without_settings()}));
     versions_.push_back(apply(report.moves["root"]));
+  }
+
+  /// No pattern accepts the loss of an object that looks renamed, so this copies the addresses
+  /// from the question into `options`.
+  SaveReport save_with_answer(const Project& project, ProjectOptions& options) const {
+    try {
+      return project.save(out_.path(), options);
+    } catch (const Error& error) {
+      const std::string question = error.what();
+      const std::regex address(R"re(R"\((root:.*?)\)"|"(root:[^"]*)")re");
+      for (std::sregex_iterator it(question.begin(), question.end(), address), end; it != end; ++it)
+        options.accepted_losses.push_back(it->str(1) + it->str(2));
+      return project.save(out_.path(), options);
+    }
   }
 
   [[nodiscard]] Version apply(const MoveSuggestions& report) const {
