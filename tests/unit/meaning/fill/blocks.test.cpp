@@ -82,7 +82,7 @@ BOOST_AUTO_TEST_CASE(a_module_call_without_instances_stays) {
         template_of("variable \"on\" {}\nmodule \"m\" {\nsource = \"./m\"\n" + repetition + "\n}"),
         {{"on", false}});
     BOOST_TEST(doc.blocks("module").size() == 1U, repetition);
-    BOOST_TEST(check(doc).text() == "", repetition);
+    BOOST_TEST(!has(to_hcl(doc), "for_each = []"), repetition);
   }
 }
 
