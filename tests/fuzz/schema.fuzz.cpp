@@ -59,7 +59,7 @@ void open(const std::string& packed) {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const std::string_view input(reinterpret_cast<const char*>(data), size);
   const std::string_view json = input.substr(0, input.find('\0'));
-  tfpp::Schemas schemas = *tfpp::parse_schemas(json);
+  tfpp::Schemas schemas = tfpp::parse_schemas(json).partial();
   if (schemas.providers().empty()) schemas.add(tfpp::detail::built_in_schema());
   exercise(schemas);
 

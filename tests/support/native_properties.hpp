@@ -109,7 +109,8 @@ inline std::string check_native_text(const std::string& text, tfpp::FileKind kin
       return "invalid location of " + each.summary;
   if (!format_hcl(text).diagnostics.empty())
     return loaded ? "only the formatter finds a syntax error" : "";
-  if (to_hcl(*loaded, {.layout = Layout::as_loaded}) != text) return "not written as loaded";
+  if (to_hcl(loaded.partial(), {.layout = Layout::as_loaded}) != text)
+    return "not written as loaded";
   if (!loaded) return {};
 
   const std::string written = to_hcl(*loaded);
