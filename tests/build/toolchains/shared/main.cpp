@@ -124,10 +124,10 @@ void print_dynamic_blocks(Nesting nest) {
   }
 }
 
-/// A namesake that was finished earlier cannot use the outer iterator.
+/// A namesake that was finished earlier keeps its iterator, which `as_is` confirms.
 void print_earlier_namesake() {
   const Dynamic earlier = Dynamic("rule").for_each(var("ys")).content(
-      [](Body& body, const Iterator& rule) { body.set("inner", rule.value); });
+      [](Body& body, const Iterator& rule) { body.set("inner", as_is(rule.value)); });
   const Body in_value = Body().block_in_list("match", Body().dynamic(earlier));
   const Dynamic outer = Dynamic("rule").for_each(var("xs")).content(
       [&](Body& body) { body.dynamic(earlier).block("group", in_value); });
