@@ -35,7 +35,7 @@ tfpp::Loaded load(const std::string& text, tfpp::FileKind kind) {
 /// Writing may throw only if loading reported a diagnostic.
 bool write(std::string& out, const tfpp::Loaded& loaded) {
   try {
-    out = tfpp::to_json(*loaded);
+    out = tfpp::to_json(loaded.partial());
     return true;
   } catch (const tfpp::Error& error) {
     if (loaded.diagnostics().empty()) fail("a loaded document cannot be written", "", error.what());
