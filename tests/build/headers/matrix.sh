@@ -10,7 +10,7 @@ failed=0
 
 # The link exposes Boost to the cross compiler without the host's other headers.
 ln -s "${BOOST_ROOT:-/usr}/include/boost" "$work"
-flags=(-Iinclude -isystem "$work" -Wall -Wextra -Wpedantic -Wconversion -Wshadow -Werror)
+flags=(-Iinclude -Iexamples/emitter -isystem "$work" -Wall -Wextra -Wpedantic -Wconversion -Wshadow -Werror)
 {
   printf '#ifdef _WIN32\n#include <windows.h>\n#else\n#include <tfpp/terraform.hpp>\n#endif\n'
   (cd include && printf '#include <%s>\n' tfpp/*.hpp | grep -v "terraform.hpp\|src.hpp")
@@ -25,7 +25,8 @@ try() {
 
 try g++ -std=c++26 -fsyntax-only "$work/everything.cpp"
 try clang++-22 -std=c++26 -stdlib=libc++ -fno-rtti -fsyntax-only "$work/everything.cpp"
-try clang++-22 --target=x86_64-w64-mingw32 -std=c++23 -fno-rtti -fsyntax-only "$work/everything.cpp"
+# tests/build/windows/toolchain.cmake says why this warning is off.
+try clang++-22 --target=x86_64-w64-mingw32 -std=c++23 -Wno-deprecated-declarations -fno-rtti -fsyntax-only "$work/everything.cpp"
 
 # The other standard library must give the same output.
 try clang++-22 -std=c++26 -stdlib=libc++ examples/loops.cpp -o "$work/loops"

@@ -10,12 +10,13 @@ flags=(-std=c++23 -Iinclude -Wall -Wextra -Wconversion -Werror -Wno-psabi)
 # run_in FOLDER COMMAND...: afterwards the folder holds only what the command printed and wrote.
 run_in() { rm -rf "$1" && mkdir "$1" && (cd "$1" && "${@:2}" >stdout); }
 
-# Debian's cross compilers are too old, so clang compiles against their libraries.
+# Debian's cross compilers are too old, so clang compiles against their libraries. Their `std::stable_sort` calls a
+# function that they have deprecated.
 for program in tests/build/toolchains/flags.cpp examples/loops.cpp; do
   g++ "${flags[@]}" $program -o "$work/native"
   run_in "$work/expected" "$work/native"
   for pair in i686:i386 aarch64:aarch64; do
-    clang++-22 --target="${pair%:*}-linux-gnu" "${flags[@]}" -static $program -o "$work/other"
+    clang++-22 --target="${pair%:*}-linux-gnu" "${flags[@]}" -Wno-deprecated-declarations -static $program -o "$work/other"
     run_in "$work/actual" "qemu-${pair#*:}" "$work/other"
     diff -ru "$work/expected" "$work/actual"
     echo "$program on ${pair%:*}: passed"

@@ -20,7 +20,8 @@ grep -q '^10 of two values' "$work/shared-state"
 sed 's/^renamed$/refused/' "$work/shared-state" >"$work/own-state"
 
 if [[ ${1:-} == windows ]]; then
-  mingw=(clang++-22 --target=x86_64-w64-mingw32 -fuse-ld=lld -Qunused-arguments -pthread "${flags[@]}" "$separate" -O1)
+  mingw=(clang++-22 --target=x86_64-w64-mingw32 -fuse-ld=lld -Qunused-arguments -pthread "${flags[@]}" "$separate" -O1
+    -Wno-deprecated-declarations) # tests/build/windows/toolchain.cmake says why
   "${mingw[@]}" -c "$work/src.cpp" -o "$work/src.obj"
   printf 'EXPORTS\n' >"$work/parts.def"
   "${mingw[@]}" -c parts.cpp -o "$work/parts.obj"

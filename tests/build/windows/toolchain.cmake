@@ -4,6 +4,8 @@
 set(CMAKE_SYSTEM_NAME Windows)
 set(CMAKE_CXX_COMPILER clang++-22)
 set(CMAKE_CXX_COMPILER_TARGET x86_64-w64-mingw32)
+# The `std::stable_sort` of these libraries calls a function that they have deprecated.
+set(CMAKE_CXX_FLAGS_INIT -Wno-deprecated-declarations)
 # GNU ar and ld need minutes for these objects.
 find_program(CMAKE_AR llvm-ar-22 REQUIRED)
 find_program(CMAKE_RANLIB llvm-ranlib-22 REQUIRED)
