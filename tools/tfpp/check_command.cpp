@@ -326,7 +326,7 @@ Exit check(const CheckArguments& arguments) {
   CheckRun checks(arguments);
   const Requests requests = requests_of(arguments, checks.target());
   std::string standard_input;
-  if (std::ranges::find(arguments.paths, "-") != arguments.paths.end()) {
+  if (std::ranges::find(arguments.paths, std::string_view("-")) != arguments.paths.end()) {
     standard_input = read_text("-");
     checks.check_text(standard_input);
   }

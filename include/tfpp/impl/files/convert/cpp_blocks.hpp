@@ -412,7 +412,7 @@ class BlockTranslator {
     };
     if (!at.is_list()) add(at);
     for (const ValueRef element : at.elements()) add(element);
-    return std::ranges::count(out, "") == 0 ? out : Pieces();
+    return std::ranges::count(out, std::string_view()) == 0 ? out : Pieces();
   }
 
   [[nodiscard]] Pieces provider_of(std::string_view text) const {
