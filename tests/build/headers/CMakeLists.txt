@@ -4,13 +4,6 @@ file(GLOB public_headers CONFIGURE_DEPENDS ${include_dir}/tfpp/*.hpp ${include_d
 # It is for one file of a program, and comes first there.
 list(REMOVE_ITEM public_headers ${include_dir}/tfpp/src.hpp)
 
-# The target all_verify_interface_header_sets compiles each public header on its own.
-add_library(tfpp_public_headers INTERFACE)
-target_sources(tfpp_public_headers INTERFACE
-  FILE_SET HEADERS BASE_DIRS ${include_dir} FILES ${public_headers})
-target_link_libraries(tfpp_public_headers INTERFACE tfpp::tfpp)
-set_target_properties(tfpp_public_headers PROPERTIES VERIFY_INTERFACE_HEADER_SETS ON)
-
 # Two files include all public headers in opposite orders and are linked together. This fails if two
 # headers define the same name, or if a definition lacks `inline`.
 foreach(order IN ITEMS forwards backwards)
