@@ -4,7 +4,7 @@
 // Every builtin, attribute and extension of a compiler stands here, beside its form in standard
 // C++. Other compilers get that form, and TFPP_STANDARD_ONLY forces it.
 
-#if (__cplusplus <= 202002L && (!defined(_MSVC_LANG) || _MSVC_LANG <= 202002L)) || \
+#if (__cplusplus < 202302L && (!defined(_MSVC_LANG) || _MSVC_LANG < 202302L)) || \
     (defined(__GNUC__) && !defined(__clang__) && __GNUC__ < 16)
 #error "tfpp needs C++23: compile with -std=c++23, and with g++ 16, clang 22 or newer"
 // A missing file stops the compiler, which would otherwise print hundreds of errors.
