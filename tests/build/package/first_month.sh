@@ -44,9 +44,10 @@ deploy() {
 commit() { git add -A && git commit -qm "$1"; }
 passes_tests() { [[ $(ctest --test-dir build --output-on-failure | tee -a /dev/stderr) == *'validate .'*Passed*'100% tests passed'* ]]; }
 # edit SED-SCRIPT: changes the settings, and commits them with what they generate.
-edit() { sed -i "$1" settings.json && build/generate && commit "$1"; }
-# advised WORDS: runs the command that the last refusal has printed after "WORDS, run".
-advised() { bash -ec "$(sed -n "s/^$1, run //p" "$work/log" | grep . || echo false)"; }
+edit() { sed -i "$1" settings.json && build/generate --accept-moves && commit "$1"; }
+# advised WORDS: runs the command that the last refusal has printed after "WORDS, run", on that line or the next.
+advised() { bash -ec "$(sed -n "s/^$1, run //p; /^$1, run:\$/{n;p}" "$work/log" | grep . || echo false)"; }
+accept_all() { advised 'To accept all that is listed here'; }
 # Follows the steps that the generator prints for a conflict. They must stage all generated files.
 finish_merge() {
   local steps step
@@ -133,7 +134,8 @@ finish_merge
 deploy 0
 
 echo '== undo an applied rename, as docs/refactoring.md does'
-indented_lines "$source_dir/docs/refactoring.md" 'Undo a rename' | bash -e
+! indented_lines "$source_dir/docs/refactoring.md" 'Undo a rename' | bash -e 2>"$work/log" || fail 'a move was saved unasked'
+accept_all
 grep -q '"site"' terraform/dev/main.tf.json
 deploy 0
 commit undo
@@ -193,7 +195,7 @@ line=$(grep -o 'project.move_scope(.*)' "$work/log")
 [[ $line == 'project.move_scope("blue", "green")' ]] || fail "$(<"$work/log")"
 sed -i "s/^  return project;/  $line;\n&/" configuration.cpp
 rebuild
-build/generate
+build/generate --accept-losses module.dns
 [[ $(build/tests 2>&1) == *'1.0.0 does not satisfy'* ]] || fail 'an old module went unnoticed'
 cmake --build build --target install_modules
 [[ $(build/tests 2>&1) == *'expected a number <= 2, found 3'* ]] || fail 'the guard misses the new version'
@@ -205,7 +207,7 @@ commit vendor
 echo '== remove an environment, and upgrade the provider'
 sed -i '/"test"/d' settings.json
 ! build/generate 2>"$work/log" || fail 'a root was deleted unasked'
-advised 'To delete them'
+accept_all
 [[ -f terraform/test/.terraform.lock.hcl ]] || fail 'the lock file was meant to stay'
 publish 3.2.0
 [[ $(refreshed) == *'random 3.1.0'* ]] || fail 'the schemas ignore the lock files'

@@ -21,7 +21,7 @@ split_fences "$source_dir/docs/recipes/ci.md" "$work/recipe"
 
 fail() { echo "$1" && exit 1; }
 commit() { git add -A && git commit -qm "$1"; }
-generate() { cmake --build infra/build --target generate && infra/build/generate; }
+generate() { cmake --build infra/build --target generate && infra/build/generate "$@"; }
 # plans ROOT TEXT
 plans() { [[ $(terraform -chdir="envs/$1" plan -no-color | tee -a /dev/stderr) == *"$2"* ]] || fail "$1 does not plan $2"; }
 # printed TITLE: the lines that a later run has printed below a title.
@@ -46,7 +46,10 @@ bash -e "$work/guide/01.sh" | tee "$work/log"
 grep -q 'validate \..*Passed' "$work/log"
 git status --short | diff - "$work/guide/02.text"
 commit convert
-bash -e "$work/guide/03.sh" | grep 'No changes'
+# The other checkout lacks the file that Git ignores, so `tfpp diff` exits with 1.
+bash "$work/guide/03.sh" | tee "$work/log"
+grep -q 'No changes' "$work/log"
+[[ $(grep '^ *[-+~] ' "$work/log") == '+ file prod/owner.auto.tfvars' ]] || fail 'the conversion changes a file'
 sh "$work"/recipe/*.bash
 
 echo "== take in a colleague's change"
@@ -85,7 +88,7 @@ printed 'to that function' >"$work/folders"
 sed -i -e "/^using tfpp::Document/r $work/declarations" -e "/project.laid_over/r $work/folders" infra/configuration.cpp
 sed -i 's/"queue"/"jobs_queue"/' infra/src/envs/dev/main.cpp
 sed -i 's/"terraform_data", "database"/"terraform_data", "store"/' infra/src/envs/prod/database.cpp
-generate
+generate --accept-moves
 plans dev 'terraform_data.queue has moved to terraform_data.jobs_queue'
 plans prod 'terraform_data.database has moved to terraform_data.store'
 terraform -chdir=envs/dev apply -auto-approve >/dev/null
@@ -93,11 +96,12 @@ commit more
 
 echo '== undo an applied rename, as docs/refactoring.md does'
 sed -i 's/Module("web")/Module("site")/' infra/src/envs/dev/main.cpp
-generate
+generate --accept-moves
 terraform -chdir=envs/dev init >/dev/null
 terraform -chdir=envs/dev apply -auto-approve >/dev/null
 commit rename
-indented_lines "$source_dir/docs/refactoring.md" 'Undo a rename' | (cd infra && bash -e)
+! indented_lines "$source_dir/docs/refactoring.md" 'Undo a rename' | (cd infra && bash -e) || fail 'a move was saved unasked'
+generate --accept-moves
 terraform -chdir=envs/dev init >/dev/null
 plans dev 'has moved to module.web.'
 

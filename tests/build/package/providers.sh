@@ -27,7 +27,7 @@ grep -q '"version": ">= 4.0"' main.tf.json || fail 'the constraint is not requir
 sed -i 's/ED25519/ED2/' configuration.cpp
 cmake --build build --target validate
 output=$(build/validate) && fail 'a value that the provider refuses went unnoticed'
-[[ $output == *algorithm*'configuration.cpp:'* ]] || fail "$output"
+[[ $output == *'configuration.cpp:'*algorithm* ]] || fail "$output"
 sed -i 's/"ED2"})/&.set("bitz", 1)/' configuration.cpp
 cmake --build build --target generate
 output=$(build/generate 2>&1) && fail 'the generator accepted an unknown argument'

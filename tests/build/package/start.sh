@@ -50,6 +50,7 @@ echo '== rename a resource, and change to HCL'
 sed -i 's/"terraform_data", name/& == "web" ? "site" : name/' configuration.cpp
 sed -i 's/"main.tf.json"/"main.tf"/' configuration.hpp
 cmake --build build --target generate
-build/generate
+if build/generate; then echo 'generate moves a resource unasked' && exit 1; fi
+build/generate --accept-moves
 grep '"to": "terraform_data.site"' moved.tf.json
 [[ -f main.tf && ! -e main.tf.json ]]
