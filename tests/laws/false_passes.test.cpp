@@ -132,8 +132,9 @@ BOOST_AUTO_TEST_CASE(no_predicate_decides_about_a_plan_that_lacks_a_part) {
                     {"no roots", plan_offline(Project())}};
   for (const char* name : {"missing", "broken", "empty", "values", "tofu", "remote", "caller"}) {
     plans.emplace_back(name, plan_offline(load_directory(at(name))));
-    plans.emplace_back(name + std::string(", partial"),
-                       plan_offline(load_directory(at(name)).partial(), {.directory = at(name)}));
+    plans.emplace_back(
+        name + std::string(", partial"),
+        plan_offline(load_directory(at(name)).partial(), {.directory = at(name).string()}));
   }
   for (const auto& [name, plan] : plans) {
     for (const Verdict& verdict :
@@ -161,7 +162,7 @@ BOOST_AUTO_TEST_CASE(a_project_sees_the_directory_that_an_option_names) {
   folder.write({{"out/prod/terraform.tfvars", "port = 22"}});
   const Project project = Project().add(Root("prod").add(
       Variable("port").default_(443), Resource("terraform_data", "a").set("input", var("port"))));
-  BOOST_TEST(creates(plan_offline(project, {.directory = at("out")}), "terraform_data",
+  BOOST_TEST(creates(plan_offline(project, {.directory = at("out").string()}), "terraform_data",
                      with("input", 22)));
 }
 
