@@ -10,8 +10,8 @@
 
 #include <boost/test/unit_test.hpp>
 
-#include <future>
 #include <string>
+#include <thread>
 #include <utility>
 
 namespace built_mistakes_tests {
@@ -159,7 +159,9 @@ BOOST_AUTO_TEST_CASE(reports_a_hidden_iterator_in_a_value_or_from_another_thread
                body.block_in_list("m", Body().dynamic(filled(outer)).dynamic(filled(outer)));
              }) == "");
   BOOST_TEST(says(found([&](Body& body, const Expr& outer) {
-                    body.dynamic(std::async(std::launch::async, filled, outer).get());
+                    Dynamic inner("rule");
+                    std::thread([&] { inner = filled(outer); }).join();
+                    body.dynamic(inner);
                   }),
                   {"the inner one ("}));
 }
