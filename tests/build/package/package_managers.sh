@@ -17,6 +17,8 @@ with_conan() {
   export CONAN_HOME=$work/home
   local options=(--no-remote -o 'tfpp/*:boost=system' -o 'tfpp/*:functions=True' -s compiler.cppstd=23) library
   conan profile detect
+  # A Conan that is older than the compiler does not know its version.
+  echo "compiler: {gcc: {version: ['$(g++ -dumpversion | cut -d. -f1)']}}" >"$CONAN_HOME/settings_user.yml"
   printf 'from conan import ConanFile\nclass Empty(ConanFile):\n    pass\n' >"$work/conanfile.py"
   for library in libyaml/0.2.5 openssl/3.0.0 re2/20220601 utf8proc/2.8.0 zlib/1.2.13; do
     conan create "$work" --name "${library%/*}" --version "${library#*/}" --no-remote
