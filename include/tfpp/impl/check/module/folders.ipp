@@ -64,7 +64,8 @@ TFPP_INLINE std::string ModuleFolders::written_path_of(const std::string& from,
   std::string path = PathText(
       (filesystem_path(from) / filesystem_path(local_source_path(source))).lexically_normal());
   // libstdc++ reduces the two leading separators to one.
-  if (system::is_network_path(from) && !system::is_network_path(path)) path.insert(0, 1, '/');
+  if (system::is_network_path(from) && path.starts_with('/') && !system::is_network_path(path))
+    path.insert(0, 1, '/');
   return path;
 }
 
