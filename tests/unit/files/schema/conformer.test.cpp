@@ -89,6 +89,13 @@ BOOST_AUTO_TEST_CASE(leaves_alone_what_does_not_fit) {
   BOOST_TEST(to_json(conform(*load(text), shapes()), {.layout = Layout::compact}) == text);
 }
 
+BOOST_AUTO_TEST_CASE(leaves_alone_blocks_that_form_no_value) {
+  const Loaded loaded = load(server(R"("tags":[[{"a":1},{"a":2}]],"tags":{})"));
+  const Document conformed = conform(loaded.partial(), shapes());
+  BOOST_TEST(conformed.at("shapes_server.a").blocks("tags").size() == 2U);
+  BOOST_TEST(check(conformed, {.schemas = &shapes()}).has_errors());
+}
+
 BOOST_AUTO_TEST_CASE(comparisons_see_blocks_and_their_comments) {
   const Document a = *load(server(R"("boot":{"//":"one","size":1})"));
   const Document b = *load(server(R"("boot":[{"//":"two","size":1}],"disk":[])"));

@@ -355,9 +355,18 @@ class Conformer {
   /// Appends blocks of one type as an argument.
   void append_as_argument(const grammar::BlockType& row, SchemaItem item, Property first,
                           const Tape& blocks) {
+    const std::size_t start = tape_.size();
     Tape stripped;
     for (const BlockRef block : blocks.items().blocks()) move_comments_out(block, item, stripped);
-    const Value body(BodyObject{stripped.items(), &comment_code(), BodyObject::Meaning::data});
+    Value body = nullptr;
+    try {
+      body = Value(BodyObject{stripped.items(), &comment_code(), BodyObject::Meaning::data});
+    } catch (const Error&) {
+      // They form no value, as with a repeated key, and so stay for `check` to report.
+      tape_.truncate(start);
+      tape_.append(blocks.items());
+      return;
+    }
     read_comments(node_of(body), comments_in(comments_of(body)));
     first.item = {};
     first.value = node_of(body).member(first.name);
