@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/error.hpp>
+#include <tfpp/impl/base/text/json_string.hpp>
 #include <tfpp/impl/files/rewrite/block_insertion.hpp>
 #include <tfpp/impl/files/rewrite/item_matching.hpp>
 #include <tfpp/impl/files/rewrite/json_editor.hpp>

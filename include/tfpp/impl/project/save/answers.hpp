@@ -3,6 +3,7 @@
 
 #include <tfpp/api/project/report.hpp>
 #include <tfpp/impl/base/glob.hpp>
+#include <tfpp/impl/check/held_files.hpp>
 #include <tfpp/impl/language/syntax/address/address_pattern.hpp>
 #include <tfpp/impl/project/paths.hpp>
 #include <tfpp/impl/project/save/history.hpp>

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/compare.hpp>
+#include <tfpp/diff.hpp>
 #include <tfpp/impl/project/assembly.hpp>
 #include <tfpp/write_hcl.hpp>
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/access.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/load.hpp>
