@@ -223,7 +223,9 @@ BOOST_AUTO_TEST_CASE(a_repeated_save_records_the_moves_of_an_undisturbed_one,
     tfpp_test::RandomRefactoring refactoring(random, "r_");
     Files start = saved_over({}, next_version(refactoring));
     start = saved_over(start, next_version(refactoring));
-    const Project project = next_version(refactoring);
+    Project project = next_version(refactoring);
+    // A save without changes has no step to stop at.
+    while (saved_over(start, project) == start) project = next_version(refactoring);
     const Project other = next_version(refactoring);
     std::string report;
     const Files end = saved_over(start, project, &report);
