@@ -12,10 +12,12 @@ namespace tfpp::detail {
 /// Converts UTF-8 text to a path; `PathText` converts it back. On Windows, the path's own
 /// conversions from and to `std::string` use other encodings.
 inline std::filesystem::path filesystem_path(std::string_view text) {
-#if defined(_WIN32) && defined(__GLIBCXX__)
-  // This library takes the prefix for long paths for a directory. `system::wide` adds it again.
+#ifdef _WIN32
+  // libstdc++ takes the prefix for long paths for a directory. `system::wide` adds it again.
   const bool has_prefix = text.starts_with(R"(\\?\)") || text.starts_with("//?/");
-  if (has_prefix && text.size() > 5 && text[5] == ':') text.remove_prefix(4);
+  if (has_prefix && text.size() > 5 && text[5] == ':' &&
+      !std::filesystem::path(LR"(\\?\C:\)").has_root_name())
+    text.remove_prefix(4);
 #endif
   return std::u8string(text.begin(), text.end());
 }
