@@ -257,11 +257,7 @@ bool RandomBody::add_typed(tfpp::Provisioner& block, std::string_view name, int 
 
 bool RandomBody::set_typed(tfpp::Dynamic& block, std::string_view name, int depth) {
   if (name == "for_each") return done(block.for_each(values_.instances(depth)));
-  if (name == "iterator") {
-    // Writing rejects an iterator that hides the `each` of a random expression.
-    const std::string iterator(values_.identifier());
-    return done(block.iterator(iterator == "each" ? "item" : iterator));
-  }
+  if (name == "iterator") return done(block.iterator(values_.identifier()));
   if (name == "labels") return done(block.labels(tfpp::List{values_.value(depth), "x"}));
   return false;
 }

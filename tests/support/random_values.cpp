@@ -39,8 +39,9 @@ std::string RandomValues::markerless_text() {
 }
 
 std::string RandomValues::identifier() {
+  // As an iterator, `each` would hide that of a random expression, which writing rejects.
   constexpr std::string_view names[] = {"a",       "web",  "main", "b-c",    "_x",   "é",
-                                        "変数",    "x1",   "for",  "null",   "if",   "each",
+                                        "変数",    "x1",   "for",  "null",   "if",   "each_",
                                         "q\u0301", "self", "Zz",   "count_", "true", "data"};
   std::string name(random_.pick(names));
   if (one_in(2)) name += std::to_string(random_.between(0, 99));
