@@ -29,7 +29,7 @@ Comparisons comparisons_matching(std::string_view filter) {
         predicate_comparisons(), project_comparisons(), rewrite_comparisons(),
         convert_comparisons()}) {
     for (const Comparison& comparison : topic)
-      if (comparison.name.find(filter) != std::string::npos) matching.push_back(comparison);
+      if (comparison.name.contains(filter)) matching.push_back(comparison);
   }
   return matching;
 }

@@ -32,7 +32,7 @@ constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
 
 static bool has_any(std::string_view text, std::initializer_list<std::string_view> parts) {
   for (const std::string_view part : parts)
-    if (text.find(part) != npos) return true;
+    if (text.contains(part)) return true;
   return false;
 }
 
@@ -173,7 +173,7 @@ class Reader {
       return true;
     }
     if (flow_depth_ == 0 || !is_for_terraform_) return true;
-    if (node.text.find('?') != npos) return reject("in brackets, a text with ? must be in quotes");
+    if (node.text.contains('?')) return reject("in brackets, a text with ? must be in quotes");
     // In Terraform, a comma directly after a tag is part of the tag.
     return !node.text.empty() || node.tag.empty();
   }
@@ -182,7 +182,7 @@ class Reader {
   std::size_t max_depth_;
   std::size_t max_events_;
   bool is_for_terraform_;
-  bool has_escaped_zero_ = text_.find("%00") != npos;
+  bool has_escaped_zero_ = text_.contains("%00");
   Parsed out_{};
   std::map<std::string, std::size_t> anchors_{};
   std::size_t depth_ = 0;
@@ -231,7 +231,7 @@ class LibYaml final : public YamlLibrary {
     if (text.find(byte_order_mark, 1) != npos) return {};
     if (has_many_directives(text)) return {};
     Parsed parsed = Reader(text, max_depth, max_events).read();
-    if (parsed.status != Status::done || text.find("\\/") == npos) return parsed;
+    if (parsed.status != Status::done || !text.contains("\\/")) return parsed;
     // Terraform lacks the escape \/. Another unknown escape in its place fails only in quotes.
     std::string probe(text);
     for (std::size_t at = 0; (at = probe.find("\\/", at)) != npos; ++at) probe[at + 1] = 'q';

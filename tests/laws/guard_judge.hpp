@@ -198,7 +198,7 @@ class Judge {
     const std::string_view text = value.get_string();
     const std::string_view word = test.value.as_string();
     if (word.starts_with('^')) return truth(text.starts_with(word.substr(1)));
-    return truth(text.find(word) != std::string_view::npos);
+    return truth(text.contains(word));
   }
 
   static bool compare(const Test& test, int number) {

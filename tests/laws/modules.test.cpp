@@ -236,7 +236,7 @@ class Trial {
     if (tree_.needs == Knowledge::attributes) {
       // The search for moves knows no attributes, so it may name a block without its keys.
       for (const std::string& address : lost_in(own_.deletion)) {
-        if (planned.contains(address) || address.find("[*]") == std::string::npos) continue;
+        if (planned.contains(address) || !address.contains("[*]")) continue;
         lost.erase(address);
         std::erase_if(planned, [&](const std::string& one) {
           return !lost.contains(one) && without_keys(one) == without_keys(address);
@@ -301,7 +301,7 @@ BOOST_AUTO_TEST_CASE(each_object_has_the_provider_that_terraform_gives_it,
                      *tfpp_test::random_test()) {
   tfpp_test::Random random(4102);
   for (const Part& part : parts) {
-    if (part.name.find("provider") == std::string::npos || !fits_judge(part)) continue;
+    if (!part.name.contains("provider") || !fits_judge(part)) continue;
     for (std::size_t i = 0; i < trees_per_round * tfpp_test::test_rounds(); ++i) {
       const Tree tree = RandomTree::of(random, part, /*is_wrong=*/i % 5 == 0);
       const Trial trial(tree);

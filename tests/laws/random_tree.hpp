@@ -141,7 +141,7 @@ class RandomTree {
     });
     declare(scope, text, part.keys);
     tree_.needs = std::max(tree_.needs, part.needs);
-    if (text.find("terraform_remote_state") != std::string::npos) tree_.has_data_source = true;
+    if (text.contains("terraform_remote_state")) tree_.has_data_source = true;
   }
 
   void add_call(Module& scope, const Part* mistake) {
@@ -181,7 +181,7 @@ class RandomTree {
     std::string text(pattern);
     boost::replace_all(text, "COUNT", "<<<<1|2|(1 + 1)>>|length(KEYS)|(4 - length(KEYS))>>");
     boost::replace_all(text, "EACH", "<<{ a = 1 }|toset(KEYS)|{ for key in KEYS : key => 1 }>>");
-    while (text.find("KEYS") != std::string::npos) {
+    while (text.contains("KEYS")) {
       const std::string& keys = random_.flip() ? scope.keys.back() : random_.pick(scope.keys);
       boost::replace_first(text, "KEYS", keys);
     }

@@ -37,13 +37,10 @@ std::string_view reason_to_ignore(std::string_view name) {
     if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
   if (FileName(lower).is_configuration()) return "the suffix must be in lower case";
   // Terraform's own files, such as .terraform.lock.hcl and terraform.tfstate, are no mistakes.
-  if (name.starts_with('.') || lower.find(".tfstate") != std::string::npos ||
-      lower.find(".tfplan") != std::string::npos)
-    return {};
+  if (name.starts_with('.') || lower.contains(".tfstate") || lower.contains(".tfplan")) return {};
   if (lower.ends_with("json")) return "its name must end in .tf.json";
   const bool is_close = lower.ends_with(".hcl") || lower.ends_with(".terraform") ||
-                        lower.find(".tf") != std::string::npos ||
-                        lower.find(".tofu") != std::string::npos;
+                        lower.contains(".tf") || lower.contains(".tofu");
   return is_close ? "its name must end in .tf or .tf.json" : "";
 }
 

@@ -38,8 +38,8 @@ std::string opening_words(std::string_view text) {
 bool says_it_is_generated(std::string_view text) {
   const std::string words = opening_words(text);
   const auto has_any = [&](std::initializer_list<std::string_view> phrases) {
-    return std::ranges::any_of(
-        phrases, [&](std::string_view phrase) { return words.find(phrase) != std::string::npos; });
+    return std::ranges::any_of(phrases,
+                               [&](std::string_view phrase) { return words.contains(phrase); });
   };
   if (has_any({"not edit", "not modify", "not be edited", "don t edit", "be overwritten"}))
     return has_any({"generate", "automatically", "managed by"});
