@@ -13,7 +13,8 @@ namespace tfpp::detail {
 /// conversions from and to `std::string` use other encodings.
 inline std::filesystem::path filesystem_path(std::string_view text) {
 #ifdef _WIN32
-  // libstdc++ takes the prefix for long paths for a directory. `system::wide` adds it again.
+  // A long path may start with `\\?\C:`, which libstdc++ reads as the directories `?` and `C:`. So
+  // drop the prefix for that library; `system::wide` adds it again where Windows needs it.
   const bool has_prefix = text.starts_with(R"(\\?\)") || text.starts_with("//?/");
   if (has_prefix && text.size() > 5 && text[5] == ':' &&
       !std::filesystem::path(LR"(\\?\C:\)").has_root_name())

@@ -135,7 +135,8 @@ class RandomChange {
   Change repeat(JsonLayout::Id id) {
     std::string item(layout_.slice(layout_.item_begin(id), layout_.end(id)));
     if (layout_.is_member(id)) {
-      // A new argument goes before a comment that ends the body.
+      // Skip comments. The rewriter puts a new argument before a comment that ends the body, and
+      // this test would take that order for a change of meaning.
       if (item.starts_with(R"("//")")) return {};
       const detail::JsonToken& name = layout_.name(id);
       item.insert(name.end - name.begin - 1, "_copy");

@@ -362,7 +362,7 @@ class Conformer {
     try {
       body = Value(BodyObject{stripped.items(), &comment_code(), BodyObject::Meaning::data});
     } catch (const Error&) {
-      // They form no value, as with a repeated key, and so stay for `check` to report.
+      // Blocks that repeat a key cannot become an object. Keep them, so that `check` reports them.
       tape_.truncate(start);
       tape_.append(blocks.items());
       return;
