@@ -59,7 +59,7 @@ class SaveDiff {
     for (const FileChange& change : changes_) {
       const FileName name(change.path);
       if (name.is_configuration() && !name.is_override())
-        by_folder[folder_of(change.path)].push_back(report.size());
+        by_folder[folder_prefix(change.path)].push_back(report.size());
       report.push_back({change.path, joined({change.verb, " ", change.path, "\n"}), indentation});
       report.back().is_created_or_removed = !change.verb.starts_with("change");
     }
@@ -89,7 +89,8 @@ class SaveDiff {
 
   using SectionsByFile = std::map<std::size_t, LeanVector<ReportSection>>;
 
-  static std::string folder_of(const std::string& path) {
+  /// Returns `prod/` for `prod/main.tf`, and an empty string for `main.tf`.
+  static std::string folder_prefix(const std::string& path) {
     return path.substr(0, path.rfind('/') + 1);
   }
 
@@ -150,7 +151,7 @@ class SaveDiff {
   [[nodiscard]] std::set<std::string> configuration_after_save(const std::string& folder) const {
     std::set<std::string> paths;
     const auto add = [&](const std::string& path) {
-      if (FileName(path).is_configuration() && folder_of(path) == folder &&
+      if (FileName(path).is_configuration() && folder_prefix(path) == folder &&
           !removed_.contains(path))
         paths.insert(path);
     };
