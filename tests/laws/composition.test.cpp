@@ -87,6 +87,7 @@ std::vector<Detour> detours() {
         return rename(to_expr(x), {AddressKind::local, "", "hosts"},
                       {AddressKind::local, "", "copy"});
       },
+      [](X x) -> Value { return comment_after(x, "a comment"); },
   };
 }
 

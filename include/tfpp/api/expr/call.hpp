@@ -25,7 +25,7 @@ struct Expansion {
 ///
 /// Compiles only as the last argument of `call` or of a variadic function in `fn`.
 /// @see https://developer.hashicorp.com/terraform/language/expressions/function-calls
-[[nodiscard]] inline Expansion expand(const ValueView& list) { return {to_expr(list)}; }
+[[nodiscard]] inline Expansion expand(const ValueView& list) { return {detail::to_operand(list)}; }
 
 namespace detail {
 

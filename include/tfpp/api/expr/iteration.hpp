@@ -28,7 +28,7 @@ struct MapEntry {
 ///
 /// @throws Error if `to_expr` rejects `key` or `value`.
 [[nodiscard]] inline MapEntry entry(const ValueView& key, const ValueView& value) {
-  return {to_expr(key), to_expr(value)};
+  return {detail::to_operand(key), detail::to_operand(value)};
 }
 
 /// A filter for `for_list` and `for_map`. Created by `where`.

@@ -34,9 +34,15 @@ namespace tfpp {
 ///
 ///     to_expr(List{"a", "b"})[count::index]   // ["a", "b"][count.index]
 ///
+/// The result has the comments inside a list or an object, but not those on `value` itself.
 /// @throws Error if `value` is a string that is not valid UTF-8, or contains NaN or infinity.
 /// @see https://developer.hashicorp.com/terraform/language/expressions/types
 [[nodiscard]] Expr to_expr(const ValueView& value);
+
+namespace detail {
+/// Like `to_expr`, but also keeps the comments on `value` itself.
+[[nodiscard]] Expr to_operand(const ValueView& value);
+}  // namespace detail
 
 }  // namespace tfpp
 

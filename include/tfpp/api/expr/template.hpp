@@ -88,9 +88,12 @@ class Template {  // Write ::Template for a type of your own.
  private:
   class Inserter final : public detail::IgnoringSink {
    public:
-    explicit Inserter(Template& target) : target_(target) {}
+    explicit Inserter(Template& target) : target_(&target) {}
+    /// A value with a comment goes to `commented` instead of `target`.
+    Inserter(Template& target, Template& commented) : target_(&target), commented_(&commented) {}
+    [[nodiscard]] const detail::CommentCode* comments() const noexcept { return comments_; }
     void null() override { reject("null"); }
-    void boolean(bool value) override { target_.literal(value ? "true" : "false"); }
+    void boolean(bool value) override { target_->literal(value ? "true" : "false"); }
     TFPP_INLINE void number(std::string_view digits) override;
     TFPP_INLINE void text(std::string_view value, bool verbatim) override;
     TFPP_INLINE void expression(ExprView value) override;
@@ -102,7 +105,13 @@ class Template {  // Write ::Template for a type of your own.
       detail::fail({"a template cannot interpolate ", what,
                     "; convert it to a string first, with fn::join or fn::jsonencode"});
     }
-    Template& target_;
+    void take_comment(const detail::ItemComment& comment) override {
+      comments_ = comment.code;
+      target_ = commented_;
+    }
+    Template* target_;
+    Template* commented_ = target_;
+    const detail::CommentCode* comments_ = nullptr;
   };
 
   /// Like `literal`, but the text does not become suspect.

@@ -273,7 +273,50 @@ BOOST_AUTO_TEST_CASE(a_comment_in_a_call_is_part_of_the_expression) {
 )");
   BOOST_TEST(lines(thing().set("a", tmpl("n{}", fn::max(comment_after(1, "one"))))) ==
              "a = \"n${max(\n  1, # one\n)}\"\n");
-  BOOST_TEST(lines(thing().set("a", var("x") + comment_after(1, "lost"))) == "a = var.x + 1\n");
+}
+
+BOOST_AUTO_TEST_CASE(a_comment_on_an_operand_stands_in_parentheses_with_it) {
+  BOOST_TEST(lines(thing().set("a", var("x") * comment_after(var("y") + 1, "one spare"))) ==
+             "a = var.x * (\n  var.y + 1 # one spare\n)\n");
+  BOOST_TEST(lines(thing().set("a", tmpl("n{}", comment_above("Set by CI.", var("y"))))) ==
+             "a = \"n${(\n  # Set by CI.\n  var.y\n)}\"\n");
+}
+
+BOOST_AUTO_TEST_CASE(each_part_of_an_expression_keeps_its_comment) {
+  int count = 0;
+  const auto note = [&](const auto& value) {
+    return comment_after(value, "note " + std::to_string(++count) + ".");
+  };
+  const Expr on = var("on");
+  const Expr all = var("all");
+  const Document doc = Document().add(
+      thing()
+          .set("operators", (note(1) + on) * note(on - 2) == note(List{note(3)}))
+          .set("branches", cond(note(on), note("yes"), note(Object{{"a", 1}})))
+          .set("index", all[note("key")])
+          .set("expansion", fn::merge(expand(note(all))))
+          .set("list", for_list(note(all), note, where(note)))
+          .set("map", for_map(all, [&](const Expr& v) { return entry(note(v), note("${x}")); }))
+          .set("text", tmpl("{}-{}%{}", note(on), note("${x}"), note(tmpl("a{}", on))))
+          .set("lines", tmpl("a\n{}\n", note(1)))
+          .set("directive", template_if(note(on), note("yes"), note(true)))
+          .set("loop", template_for(note(all), note)));
+  for (const std::string& text : {hcl(doc), to_json(doc)}) {
+    for (int i = 1; i <= count; ++i)
+      BOOST_TEST(text.contains("# note " + std::to_string(i) + "."), i << " is not in " << text);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_commented_part_of_a_template_is_checked_like_any_other) {
+  Template text;
+  text.literal("kept$");
+  BOOST_CHECK_THROW(text.interpolate(Value(comment_after(nullptr, "why"))), Error);
+  BOOST_TEST(to_native(text.expr()) == R"("kept$")");
+  const auto written = [](const auto& part) {
+    return json(thing().set("a", tmpl("n{}", comment_after(part, "why"))));
+  };
+  BOOST_CHECK_THROW(written("${var.env}"), Error);
+  BOOST_CHECK_NO_THROW(written(as_is("${var.env}")));
 }
 
 BOOST_AUTO_TEST_CASE(a_variable_file_has_comments_too) {

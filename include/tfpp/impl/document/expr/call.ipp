@@ -25,7 +25,7 @@ TFPP_INLINE Expr call(std::string_view name, std::initializer_list<const ValueVi
   const CommentCode* comments = nullptr;
   for (std::size_t i = 0; i < count && comments == nullptr; ++i) {
     if (i != 0) out += ", ";
-    comments = append_operand(out, argument(i), Precedence::conditional);
+    comments = append_uncommented(out, argument(i), Precedence::conditional);
   }
   if (comments == nullptr) [[likely]] {
     out += std::string_view(expands ? "...)" : ")");

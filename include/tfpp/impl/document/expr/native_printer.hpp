@@ -253,13 +253,24 @@ struct NativePiecePrinter {
   }
 };
 
-/// Appends `value` as an operand, in parentheses if its precedence is below `minimum`.
+/// Appends `value`, in parentheses if its precedence is below `minimum`.
 /// @return Not null if the value itself has a comment, which is left out.
-TFPP_NOINLINE inline const CommentCode* append_operand(text::ShortText& out, const ValueView& value,
-                                                       Precedence minimum) {
+TFPP_NOINLINE inline const CommentCode* append_uncommented(text::ShortText& out,
+                                                           const ValueView& value,
+                                                           Precedence minimum) {
   const NativePiecePrinter piece{out, minimum};
   if (value.emit_single(piece)) return nullptr;
   return NativePrinter(out, minimum).print_with_comments(value);
+}
+
+/// Like `append_uncommented`, but keeps a comment on the value itself. The comment needs a line
+/// break, which an expression allows only inside parentheses.
+inline void append_operand(text::ShortText& out, const ValueView& value, Precedence minimum) {
+  const std::size_t start = out.size();
+  if (const CommentCode* comments = append_uncommented(out, value, minimum)) [[unlikely]] {
+    out.truncate(start);
+    comments->print_enclosed(out, value, value);
+  }
 }
 
 }  // namespace tfpp::detail

@@ -31,6 +31,12 @@ TFPP_INLINE Expr unary(std::string_view op, const Expr& operand) {
   return result;
 }
 
+TFPP_INLINE Expr to_operand(const ValueView& value) {
+  Expr result = ExprWriter::start(Precedence::conditional);
+  append_operand(ExprWriter::text(result), value, Precedence::conditional);
+  return result;
+}
+
 /// Returns whether `.name` or `[key]` can follow `e` directly. A number needs parentheses.
 inline bool takes_steps(const ExprView& e) noexcept {
   const bool is_number = !e.text.empty() && e.text.front() >= '-' && e.text.front() <= '9';
