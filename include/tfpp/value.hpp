@@ -403,7 +403,7 @@ class List : public detail::StoredList {
   List() = default;
   List(std::initializer_list<ValueView> elements) : StoredList(elements) {}
   /// @cond
-  // For `List<> b{a}`, clang 16 copies `a`, but other compilers prefer a list constructor.
+  // Makes `List<> b{a}` copy `a`, although braces prefer a list constructor.
   template <std::derived_from<List> L>
   List(std::initializer_list<L> lists) {
     if (lists.size() == 1) {

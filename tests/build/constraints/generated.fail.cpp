@@ -504,7 +504,7 @@ void f(network::Module& m) { m.tuning({.mtu = 1, .labels = {{"a", "b"}}}); }
 #endif
 
 #ifdef CASE_elements_require_nothing
-// expect-first-error: probes has only optional.*it\.path\(|no matching|cannot convert|non-aggregate|only required
+// expect-first-error: probes has only optional.*it\.path\(|no matching|cannot convert|non-aggregate|only required|variadic constructor
 void f(network::Module& m) { m.probes({{.path = "a"}, {.path = "b"}}); }
 #endif
 
@@ -539,12 +539,12 @@ void f(network::Module& m) { m.extras({{{"a", 1}}, {{"a", 2}}}); }
 #endif
 
 #ifdef CASE_optional_with_several_designators
-// expect-error: (argument is optional.*names::boot\)|names::boot[,>].*argument is optional)|exactly these arguments|no matching function
+// expect-error: (argument is optional.*names::boot\)|names::boot[,>].*argument is optional)|exactly these arguments|no matching (function|constructor)
 void f() { (void)Server("a", {.name = "n", .boot = {.key = "k", .size = 1}}); }
 #endif
 
 #ifdef CASE_designator_with_a_temporary_string
-// expect-first-error: no matching function|required arguments go in braces
+// expect-first-error: no matching (member )?function|required arguments go in braces
 void f(Server& s) { s.name({.text = std::string("a")}); }
 #endif
 

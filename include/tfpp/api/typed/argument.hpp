@@ -16,24 +16,6 @@
 #include <type_traits>
 #include <vector>
 
-/// @private Defines the constructors of `Class` that report braces which are not a value of the
-/// type `T`. Clang 16 passes designators as arguments of the type `void`, and g++ 12 passes only
-/// their values.
-// clang-format off
-// NOLINTBEGIN(bugprone-macro-parentheses): a type and an initializer take none.
-#define TFPP_STRAY_BRACES(Class, T, base)                                                         \
-  template <class... V, class = typename detail::StrayDesignators<                                \
-                            Name, T, is_alone && (std::is_void_v<V> || ...)>::type>               \
-  explicit Class(const V&... values);                                                             \
-  using Stray = detail::NotAMember;                                                               \
-  template <detail::AdvisedType U = T> requires is_alone                                          \
-  Class(Stray, Stray = 0, Stray = 0, Stray = 0, Stray = 0, Stray = 0, Stray = 0) : base {         \
-    detail::StrayDesignators<Name, U>();                                                          \
-  }                                                                                               \
-  using Failure = detail::StrayDesignators<Name, T>
-// NOLINTEND(bugprone-macro-parentheses)
-// clang-format on
-
 /// The parameter types of generated setters for arguments.
 ///
 ///     Data& input(Argument<names::input, Any> value) { return store(*this, value); }
@@ -88,11 +70,10 @@ class PendingArgument {
   Effect effect_ = Effect::replace;
 };
 
-/// Fails to compile if there `Are` designators where the type `T` of `Name` takes none. It has no
-/// `type`, so a constructor that asks for one is never selected.
-template <const char* Name, class T, bool Are = true>
+/// Fails to compile, for designators where the type `T` of `Name` takes none.
+template <const char* Name, class T>
 struct StrayDesignators {
-  static_assert(!Are || is_value<typed::Argument<Name, T>>, TFPP_NOT_IN_BRACES);
+  static_assert(is_value<typed::Argument<Name, T>>, TFPP_NOT_IN_BRACES);
 };
 template <const char* Name, AdvisedType T>
 struct StrayDesignators<Name, T> : T::Builder::tfpp_advice {};
@@ -200,12 +181,11 @@ class Argument : public detail::PendingArgument {
   static constexpr bool is_inner = (Flags & inner) != 0 && detail::CollectionType<T>;
   using OtherPart = std::conditional_t<detail::SequenceType<T> || is_inner,
                                        detail::ListElement<Name, T, is_inner>, Entry>;
-  /// Whether no other overload may take designators, so that they can only be a mistake.
-  static constexpr bool is_alone = (Flags & (overloaded | designated)) == 0;
+  using Failure = detail::StrayDesignators<Name, T>;
 
  public:
   template <class Other>
-  using OwnedBy = Argument<Name, T, Flags | designated, Other>;
+  using OwnedBy = Argument<Name, T, Flags, Other>;
 
   // NOLINTBEGIN(google-explicit-constructor): implicit conversion is the purpose of this type.
   template <unsigned OtherFlags, class Other>
@@ -266,7 +246,6 @@ class Argument : public detail::PendingArgument {
   template <class V>
     requires(is_inner && detail::fits_type<V, T>() && detail::BracedElement<V>::value)
   explicit Argument(const V& value);
-  TFPP_STRAY_BRACES(Argument, T, PendingArgument(Name, {}));
   TFPP_NAMED_REMEDY(TFPP_NOT_IN_BRACES)
   Argument(...) TFPP_REFUSED_BY(PendingArgument(Name, {}), Failure());
   // NOLINTEND(google-explicit-constructor)

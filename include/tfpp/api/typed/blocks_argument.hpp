@@ -65,13 +65,11 @@ namespace typed {
 /// `Owner` is the generated class that reports it if the blocks are omitted from braces.
 template <const char* Name, class C, unsigned Flags = 0, class Owner = void>
 class Blocks : public detail::PendingBlocks {
-  /// As in `Argument`.
-  static constexpr bool is_alone =
-      (Flags & (overloaded | designated)) == 0 && detail::AdvisedType<Object<C>>;
+  using Failure = detail::StrayDesignators<Name, Object<C>>;
 
  public:
   template <class Other>
-  using OwnedBy = Blocks<Name, C, Flags | designated, Other>;
+  using OwnedBy = Blocks<Name, C, Flags, Other>;
 
   // NOLINTBEGIN(google-explicit-constructor): implicit conversion is the purpose of this type.
   template <unsigned OtherFlags, class Other>
@@ -105,7 +103,6 @@ class Blocks : public detail::PendingBlocks {
     }
   }
   /// @cond
-  TFPP_STRAY_BRACES(Blocks, Object<C>, PendingBlocks(Name, Flags, {}));
   TFPP_NAMED_REMEDY(TFPP_NOT_IN_BRACES)
   Blocks(...)
     requires((Flags & overloaded) == 0)

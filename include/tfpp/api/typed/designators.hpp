@@ -28,9 +28,7 @@ template <const char* Name>
 struct Optional {
   // NOLINTBEGIN(google-explicit-constructor): any value must reach the error message.
   /// @cond
-#if TFPP_SHOWS_DELETED
-  Optional(std::initializer_list<ByName>) = delete;  // Makes g++ 12 pass designators to the next.
-#else
+#if !TFPP_SHOWS_DELETED
   template <class V>
   Optional(const V& /*value*/) {
     static_assert(detail::is_value<Optional, V>, TFPP_USE_SETTER);

@@ -119,9 +119,7 @@ enum Flag : unsigned {
   single = 1U << 2,      ///< There is at most one block.
   labeled = 1U << 3,     ///< The blocks form a map, so each has a key.
   overloaded = 1U << 4,  ///< Another overload takes designators.
-  /// A member of generated designators. Clang also tries it on braces that are meant for a list.
-  designated = 1U << 5,
-  inner = 1U << 6,  ///< An element in the braces of a list.
+  inner = 1U << 5,       ///< An element in the braces of a list.
 };
 
 /// @cond
