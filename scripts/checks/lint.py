@@ -20,7 +20,7 @@ from pathlib import Path
 UNLINTED = Path("scripts/checks/unlinted_files.txt")
 # Copies of what a release shipped, and what was generated from one. Only upgrade steps change them.
 FROZEN = re.compile(r"tests/docs/released/")
-CXX_FLAGS = ["-std=c++23", "-Iinclude", "-Isrc", "-Itests", "-Ibuild/tidy/tests/tfpp_generated",
+CXX_FLAGS = ["-std=c++23", "-Iinclude", "-Isrc", "-Itests",
              "-Ibenchmarks", "-Itests/stored/data", "-Itests/docs/released/generated/classes",
              "-DBOOST_TEST_DYN_LINK", "-DTFPP_SEPARATE_COMPILATION", "-DTFPP_TEST_HAS_FUNCTIONS=1",
              '-DTFPP_TESTS=""', '-DTFPP_DOCS=""', '-DTFPP_COMMAND=""', '-DGUARD_SCHEMAS=""']

@@ -171,14 +171,3 @@ install_missing() {
   fi
   missing_packages=()
 }
-
-# first_program NAME...: prints the first name that is on PATH, if any.
-first_program() {
-  local name
-  for name in "$@"; do
-    if command -v "$name" >/dev/null; then
-      printf '%s\n' "$name"
-      return
-    fi
-  done
-}
