@@ -77,6 +77,18 @@ Value reloaded(X x, Syntax syntax) {
   return loaded->local("x").as_expr();
 }
 
+Value commented(X x) { return comment_after(x, "a comment"); }
+
+/// An index and a part of a template reject a comment.
+bool takes_comment(Operation f) {
+  try {
+    f(commented(local("n")));
+    return true;
+  } catch (const Error&) {
+    return false;
+  }
+}
+
 /// Ways for an operand to reach an operation.
 std::vector<Detour> detours() {
   return {
@@ -87,7 +99,7 @@ std::vector<Detour> detours() {
         return rename(to_expr(x), {AddressKind::local, "", "hosts"},
                       {AddressKind::local, "", "copy"});
       },
-      [](X x) -> Value { return comment_after(x, "a comment"); },
+      commented,
   };
 }
 
@@ -163,6 +175,7 @@ BOOST_AUTO_TEST_CASE(an_operand_acts_like_a_local_that_holds_it,
       for (const Detour way : ways) {
         // Native syntax is written without outer parentheses, so an attribute continues its splat.
         if (f == attribute && way == ways[2]) continue;
+        if (way == commented && !takes_comment(f)) continue;
         const Expr direct = outcome(f, way(x));
         if (way == ways[0] || to_native(direct) != sources.back()) compare(direct, expected);
       }

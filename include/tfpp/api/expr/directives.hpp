@@ -31,7 +31,7 @@ inline Expr template_piece(std::string_view text) {
 ///     template_if(var("on"), "yes", var("other"))
 ///     // "%{ if var.on }yes%{ else }${var.other}%{ endif }"
 ///
-/// @throws Error if `yes` or `no` is null, a list or an object.
+/// @throws Error if `yes` or `no` is null, a list or an object, or has a comment.
 [[nodiscard]] Expr template_if(const ValueView& condition, const ValueView& yes,
                                const ValueView& no = "");
 
@@ -42,7 +42,8 @@ inline Expr template_piece(std::string_view text) {
 ///     template_for(var("hosts"), [](Expr host) { return tmpl("{}\n", host); })
 ///     // "%{ for v in var.hosts }${v}\n%{ endfor }"
 ///
-/// @throws Error if `lambda` returns null, a list or an object. Exceptions from `lambda` propagate.
+/// @throws Error if `lambda` returns null, a list, an object or a value with a comment. Exceptions
+/// from `lambda` propagate.
 template <class Lambda>
 [[nodiscard]] Expr template_for(const ValueView& collection, Lambda&& lambda) {
   using Callable = std::remove_reference_t<Lambda>;

@@ -265,7 +265,7 @@ class Expr : public detail::ExpressionOperators {
   ///     var("sizes")["blue"]      // var.sizes["blue"]
   ///     var("sizes")[each::key]   // var.sizes[each.key]
   ///
-  /// @throws Error if `key` is NaN or infinite.
+  /// @throws Error if `key` is NaN or infinite, or has a comment.
   [[nodiscard]] Expr operator[](const ValueView& key) const;
 
   /// Applies the splat operator. Subsequent attribute and index steps apply to each element.

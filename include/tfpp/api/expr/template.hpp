@@ -42,7 +42,8 @@ class Template {  // Write ::Template for a type of your own.
   ///     Template().interpolate(var("size")).interpolate("x").interpolate(2).expr()
   ///     // "${var.size}x2"
   ///
-  /// @throws Error if `value` is null, a list or an object, which do not convert to a string.
+  /// @throws Error if `value` has a comment, or is null, a list or an object, which do not convert
+  /// to a string.
   Template& interpolate(const ValueView& value) & TFPP_LIFETIMEBOUND;
 
   /// Rejects at compile time a type that is known not to convert to a string.
@@ -88,12 +89,9 @@ class Template {  // Write ::Template for a type of your own.
  private:
   class Inserter final : public detail::IgnoringSink {
    public:
-    explicit Inserter(Template& target) : target_(&target) {}
-    /// A value with a comment goes to `commented` instead of `target`.
-    Inserter(Template& target, Template& commented) : target_(&target), commented_(&commented) {}
-    [[nodiscard]] const detail::CommentCode* comments() const noexcept { return comments_; }
+    explicit Inserter(Template& target) : target_(target) {}
     void null() override { reject("null"); }
-    void boolean(bool value) override { target_->literal(value ? "true" : "false"); }
+    void boolean(bool value) override { target_.literal(value ? "true" : "false"); }
     TFPP_INLINE void number(std::string_view digits) override;
     TFPP_INLINE void text(std::string_view value, bool verbatim) override;
     TFPP_INLINE void expression(ExprView value) override;
@@ -105,13 +103,10 @@ class Template {  // Write ::Template for a type of your own.
       detail::fail({"a template cannot interpolate ", what,
                     "; convert it to a string first, with fn::join or fn::jsonencode"});
     }
-    void take_comment(const detail::ItemComment& comment) override {
-      comments_ = comment.code;
-      target_ = commented_;
+    void take_comment(const detail::ItemComment& /*comment*/) override {
+      throw Error("a part of a template cannot have a comment; put it on the whole template");
     }
-    Template* target_;
-    Template* commented_ = target_;
-    const detail::CommentCode* comments_ = nullptr;
+    Template& target_;
   };
 
   /// Like `literal`, but the text does not become suspect.
@@ -200,8 +195,8 @@ Expr format_template(const ParsedFormat& format, const ValueView* values, std::s
 ///
 /// Does not compile if the number of arguments is wrong, or if an argument's type shows that it is
 /// null, a list or an object.
-/// @throws Error if an argument turns out at run time to be such a value, an empty optional or
-/// invalid UTF-8.
+/// @throws Error if an argument has a comment, or turns out at run time to be such a value, an
+/// empty optional or invalid UTF-8.
 template <class... Arguments>
 [[nodiscard]] Expr tmpl(detail::TemplateFormat<sizeof...(Arguments)> format,
                         const Arguments&... arguments) {

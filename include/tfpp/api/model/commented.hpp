@@ -46,8 +46,8 @@ using CommentedCopy = Commented<std::conditional_t<is_char_array<T>, std::string
 
 }  // namespace detail
 
-/// Returns `value` with the comment `text` on the lines above it. The result can stand wherever
-/// `value` can, and has the same checks of its type.
+/// Returns `value` with the comment `text` on the lines above it. The result can replace
+/// `value` anywhere except in an index or a string template, and has the same checks of its type.
 ///
 ///     .set("ami", comment_above("Debian 12", "ami-1"))
 ///     // In HCL:   # Debian 12

@@ -275,11 +275,11 @@ BOOST_AUTO_TEST_CASE(a_comment_in_a_call_is_part_of_the_expression) {
              "a = \"n${max(\n  1, # one\n)}\"\n");
 }
 
-BOOST_AUTO_TEST_CASE(a_comment_on_an_operand_stands_in_parentheses_with_it) {
+BOOST_AUTO_TEST_CASE(a_comment_on_an_operand_is_written_in_parentheses) {
   BOOST_TEST(lines(thing().set("a", var("x") * comment_after(var("y") + 1, "one spare"))) ==
              "a = var.x * (\n  var.y + 1 # one spare\n)\n");
-  BOOST_TEST(lines(thing().set("a", tmpl("n{}", comment_above("Set by CI.", var("y"))))) ==
-             "a = \"n${(\n  # Set by CI.\n  var.y\n)}\"\n");
+  BOOST_TEST(lines(thing().set("a", cond(var("x"), comment_above("Set by CI.", "y"), 1))) ==
+             "a = var.x ? (\n  # Set by CI.\n  \"y\"\n) : 1\n");
 }
 
 BOOST_AUTO_TEST_CASE(each_part_of_an_expression_keeps_its_comment) {
@@ -293,30 +293,36 @@ BOOST_AUTO_TEST_CASE(each_part_of_an_expression_keeps_its_comment) {
       thing()
           .set("operators", (note(1) + on) * note(on - 2) == note(List{note(3)}))
           .set("branches", cond(note(on), note("yes"), note(Object{{"a", 1}})))
-          .set("index", all[note("key")])
           .set("expansion", fn::merge(expand(note(all))))
           .set("list", for_list(note(all), note, where(note)))
           .set("map", for_map(all, [&](const Expr& v) { return entry(note(v), note("${x}")); }))
-          .set("text", tmpl("{}-{}%{}", note(on), note("${x}"), note(tmpl("a{}", on))))
-          .set("lines", tmpl("a\n{}\n", note(1)))
-          .set("directive", template_if(note(on), note("yes"), note(true)))
-          .set("loop", template_for(note(all), note)));
+          .set("directive", template_if(note(on), "yes"))
+          .set("loop", template_for(note(all), [](const Expr& v) { return v; })));
   for (const std::string& text : {hcl(doc), to_json(doc)}) {
     for (int i = 1; i <= count; ++i)
       BOOST_TEST(text.contains("# note " + std::to_string(i) + "."), i << " is not in " << text);
   }
 }
 
-BOOST_AUTO_TEST_CASE(a_commented_part_of_a_template_is_checked_like_any_other) {
-  Template text;
-  text.literal("kept$");
-  BOOST_CHECK_THROW(text.interpolate(Value(comment_after(nullptr, "why"))), Error);
-  BOOST_TEST(to_native(text.expr()) == R"("kept$")");
-  const auto written = [](const auto& part) {
-    return json(thing().set("a", tmpl("n{}", comment_after(part, "why"))));
+BOOST_AUTO_TEST_CASE(an_index_or_a_part_of_a_template_rejects_a_comment) {
+  const auto names_the_remedy = [](const Error& error) {
+    return std::string_view(error.what()).contains("on the whole");
   };
-  BOOST_CHECK_THROW(written("${var.env}"), Error);
-  BOOST_CHECK_NO_THROW(written(as_is("${var.env}")));
+  const auto key = comment_after("k", "why");
+  BOOST_CHECK_EXCEPTION((void)var("x")[key], Error, names_the_remedy);
+  BOOST_CHECK_EXCEPTION((void)thing().for_each(var("x"))[key], Error, names_the_remedy);
+  BOOST_CHECK_EXCEPTION((void)tmpl("n{}", key), Error, names_the_remedy);
+  BOOST_CHECK_EXCEPTION((void)template_if(var("x"), key), Error, names_the_remedy);
+  Template text;
+  text.literal("kept");
+  BOOST_CHECK_EXCEPTION(text.interpolate(Value(key)), Error, names_the_remedy);
+  BOOST_TEST(to_native(text.expr()) == R"("kept")");
+}
+
+BOOST_AUTO_TEST_CASE(an_entry_without_comments_holds_the_plain_expressions) {
+  const MapEntry plain = entry("k", var("x").attr("y"));
+  BOOST_TEST(json(thing().set("a", plain.key).set("b", plain.value.attr("z"))) ==
+             R"({"resource":{"t":{"a":{"a":"k","b":"${var.x.y.z}"}}}})");
 }
 
 BOOST_AUTO_TEST_CASE(a_variable_file_has_comments_too) {

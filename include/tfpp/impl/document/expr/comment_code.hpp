@@ -35,8 +35,6 @@ struct CommentCode {
   void (*print)(text::ShortText& out, const ValueView& value);
   /// Prints the argument of a call on its own line, with all its comments, and followed by `end`.
   void (*print_argument)(text::ShortText& out, const ValueView& value, std::string_view end);
-  /// Prints `value` in parentheses, with the comments inside it and those on `commented`.
-  void (*print_enclosed)(text::ShortText& out, const ValueView& commented, const ValueView& value);
   /// Gives the argument `name` the comments of `part` in `value`, from which it was just set.
   void (*place)(BodyStorage& body, std::string_view name, const StoredValue& value, ValueRef part);
   /// Gives the uncommitted argument at the offset `at` the comments of its `value`, and returns its

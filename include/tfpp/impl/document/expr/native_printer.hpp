@@ -269,7 +269,9 @@ inline void append_operand(text::ShortText& out, const ValueView& value, Precede
   const std::size_t start = out.size();
   if (const CommentCode* comments = append_uncommented(out, value, minimum)) [[unlikely]] {
     out.truncate(start);
-    comments->print_enclosed(out, value, value);
+    out += '(';
+    comments->print_argument(out, value, {});
+    out += "\n)";
   }
 }
 

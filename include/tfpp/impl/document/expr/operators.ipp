@@ -32,7 +32,9 @@ TFPP_INLINE Expr unary(std::string_view op, const Expr& operand) {
 }
 
 TFPP_INLINE Expr to_operand(const ValueView& value) {
-  Expr result = ExprWriter::start(Precedence::conditional);
+  text::ShortText plain;
+  if (append_uncommented(plain, value, Precedence::conditional) == nullptr) return to_expr(value);
+  Expr result = ExprWriter::start(Precedence::primary);
   append_operand(ExprWriter::text(result), value, Precedence::conditional);
   return result;
 }
@@ -110,7 +112,9 @@ TFPP_INLINE Expr Expr::operator[](const ValueView& key) const {
   Expr result(Precedence::primary);
   detail::append_before_steps(result.text_, view());
   result.text_ += '[';
-  detail::append_operand(result.text_, key, Precedence::conditional);
+  // In parentheses, the index would no longer be a part of an address, as `import` requires.
+  if (detail::append_uncommented(result.text_, key, Precedence::conditional) != nullptr)
+    throw Error("an index cannot have a comment; put the comment on the whole expression");
   result.text_ += ']';
   return result;
 }

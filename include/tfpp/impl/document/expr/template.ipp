@@ -55,25 +55,18 @@ TFPP_INLINE Template& Template::plain(std::string_view text) & TFPP_LIFETIMEBOUN
 
 TFPP_INLINE Template& Template::interpolate(const ValueView& value) & TFPP_LIFETIMEBOUND {
   alive_.check();
+  Inserter inserter(*this);
   if (const unsigned long long* number = value.as_natural()) {
     text_ += detail::text::NumberText(*number).view();
-    return *this;
-  }
-  Template commented;
-  Inserter inserter(*this, commented);
-  value.send(inserter);
-  if (inserter.comments() != nullptr) [[unlikely]] {
-    // Only an interpolation can hold a comment. It gets the string that the value would have added.
-    detail::text::ShortText enclosed;
-    inserter.comments()->print_enclosed(enclosed, value, commented.expr());
-    interpolate(detail::from_native(std::move(enclosed), Precedence::primary));
+  } else {
+    value.send(inserter);
   }
   return *this;
 }
 
 TFPP_INLINE void Template::Inserter::number(std::string_view digits) {
   if (const std::string spelled = detail::number_as_string(digits); !spelled.empty()) {
-    target_->text_ += spelled;
+    target_.text_ += spelled;
   } else {
     expression({detail::joined({"tostring(", digits, ")"})});
   }
@@ -81,22 +74,22 @@ TFPP_INLINE void Template::Inserter::number(std::string_view digits) {
 
 TFPP_INLINE void Template::Inserter::text(std::string_view value, bool verbatim) {
   if (verbatim) {
-    target_->insert_template(value);
+    target_.insert_template(value);
   } else {
-    target_->add_text(value);
-    target_->text_.add_flags(suspects_in(value, false));
+    target_.add_text(value);
+    target_.text_.add_flags(suspects_in(value, false));
   }
 }
 
 TFPP_INLINE void Template::Inserter::expression(ExprView value) {
-  target_->text_.add_flags(value.suspects);
+  target_.text_.add_flags(value.suspects);
   if (value.is_template) {
-    target_->insert_template(value.text);
+    target_.insert_template(value.text);
   } else {
-    target_->prepare_for_marker('$');
-    target_->text_ += "${";
-    target_->text_ += value.text;
-    target_->text_ += '}';
+    target_.prepare_for_marker('$');
+    target_.text_ += "${";
+    target_.text_ += value.text;
+    target_.text_ += '}';
   }
 }
 

@@ -121,19 +121,6 @@ inline void print_argument(text::ShortText& out, const ValueView& view, std::str
       .print_line({}, node_of(value), 2, end);
 }
 
-inline void print_enclosed(text::ShortText& out, const ValueView& commented,
-                           const ValueView& view) {
-  const Value owner(commented);
-  const Value value(view);
-  CommentPrinter around(out, node_of(owner), comments_in(comments_of(owner)));
-  out += '(';
-  around.print_comments(node_of(owner), CommentPlace::above, 2);
-  around.start_line(2);
-  CommentPrinter(out, node_of(value), comments_in(comments_of(value))).print(node_of(value), 2);
-  around.print_comments(node_of(owner), CommentPlace::after, 2);
-  out += "\n)";
-}
-
 inline void place(BodyStorage& body, std::string_view name, const StoredValue& value,
                   ValueRef part) {
   const ArgumentRef argument = body.argument(text::KeyText::from_text(name));
@@ -190,9 +177,9 @@ inline void replace(BodyStorage& body, std::size_t existing, std::size_t last) {
 
 TFPP_HIDDEN inline const CommentCode& comment_code() noexcept {
   using namespace comment_functions;
-  static constexpr CommentCode code{record,   take_part,    send,           send_argument,
-                                    send_own, print,        print_argument, print_enclosed,
-                                    place,    place_on_new, place_on_body,  replace};
+  static constexpr CommentCode code{record,       take_part,     send,           send_argument,
+                                    send_own,     print,         print_argument, place,
+                                    place_on_new, place_on_body, replace};
   return code;
 }
 

@@ -46,6 +46,7 @@ class CommentPrinter {
     print_comments(value, CommentPlace::after, margin);
   }
 
+ private:
   void start_line(std::size_t margin) {
     out_ += '\n';
     for (; margin != 0; --margin) out_ += ' ';
@@ -61,7 +62,6 @@ class CommentPrinter {
     });
   }
 
- private:
   text::ShortText& out_;
   ValueRef root_;
   const ValueComments& comments_;
