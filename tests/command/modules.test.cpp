@@ -135,6 +135,24 @@ BOOST_AUTO_TEST_CASE(a_directory_without_a_module_names_the_near_misses) {
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_directory_with_only_subdirectories_suggests_recursion) {
+  const Sandbox box(Files{{"old/dev/main.tf", one},
+                          {"new/dev/main.tf", one},
+                          {"docs/images/a.txt", ""},
+                          {"docs/other/a.txt", ""}});
+  for (const char* script : {"tfpp check old", "tfpp diff old new"}) {
+    const ProcessResult result = box.run(script);
+    BOOST_TEST(result.status == 2);
+    BOOST_TEST(has(result.err, "; to search its subdirectories, pass --recursive\n"), result.err);
+  }
+  for (const char* script : {"tfpp check -r docs", "tfpp diff -r docs docs",
+                             "tfpp check docs/images", "tfpp diff docs/images docs/other"}) {
+    const ProcessResult result = box.run(script);
+    BOOST_TEST(result.status == 2);
+    BOOST_TEST(!has(result.err, "--recursive"), result.err);
+  }
+}
+
 BOOST_AUTO_TEST_CASE(a_named_file_does_not_pass_unchecked) {
   const Sandbox box(Files{{"main.tf", one},
                           {"prod.tfvars", "a = "},

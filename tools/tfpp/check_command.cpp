@@ -346,7 +346,8 @@ Exit check(const CheckArguments& arguments) {
   if (is_complete || checks.found().has_errors() || arguments.format == "text")
     print_report(checks, arguments.format, standard_input);
   for (const std::string& directory : checks.empty_directories())
-    print_failure(CommandError(no_module_text(directory)));
+    print_failure(CommandError(no_module_text(directory) +
+                               (arguments.recursive ? "" : recursion_advice(directory))));
   if (!is_complete) return Exit::failure;
   if (!checks.has_passed() && !checks.found().has_errors())
     print_line(std::cerr,

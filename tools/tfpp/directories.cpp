@@ -133,4 +133,13 @@ std::string no_module_text(const std::string& directory) {
   return "no configuration files found in " + directory + near_misses(directory);
 }
 
+std::string recursion_advice(const std::string& directory) {
+  bool has_subdirectory = false;
+  tfpp::detail::system::for_each_entry(directory, [&](std::string_view name) {
+    has_subdirectory = has_subdirectory ||
+                       (!name.starts_with('.') && is_directory_path(path_below(directory, name)));
+  });
+  return has_subdirectory ? "; to search its subdirectories, pass --recursive" : "";
+}
+
 }  // namespace tfpp_command

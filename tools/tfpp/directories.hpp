@@ -39,4 +39,8 @@ namespace tfpp_command {
 /// Returns the message for a directory that `lacks_module`.
 [[nodiscard]] std::string no_module_text(const std::string& directory);
 
+/// Suggests `--recursive` if `directory` has subdirectories. The result is empty or continues a
+/// sentence.
+[[nodiscard]] std::string recursion_advice(const std::string& directory);
+
 }  // namespace tfpp_command
