@@ -2,6 +2,7 @@
 #include "support/kept_text.hpp"
 #include "support/scratch_directory.hpp"
 #include "support/written.hpp"
+#include <tfpp/edit.hpp>
 #include <tfpp/rewrite.hpp>
 #include <tfpp/tfpp.hpp>
 
@@ -214,6 +215,13 @@ BOOST_AUTO_TEST_CASE(preserves_comments_of_any_kind) {
                   R"({"//":"x","locals":{"//":["y","z"],"a":1}})") ==
              "{\n  \"//\": \"x\",\n  \"locals\": {\n    \"//\": [\n      \"y\",\n      \"z\"\n    "
              "],\n    \"a\": 1\n  }\n}");
+}
+
+BOOST_AUTO_TEST_CASE(a_comment_that_ends_a_body_stays_last) {
+  Document document = *load(R"({"output": {"o": {"value": 1, "//": "last"}}})");
+  document.edit<Output>("output.o", [](Output& output) { output.sensitive(true); });
+  BOOST_TEST(to_json(document, as_loaded) ==
+             R"({"output": {"o": {"value": 1, "sensitive": true, "//": "last"}}})");
 }
 
 BOOST_AUTO_TEST_CASE(matches_names_with_different_spellings) {
