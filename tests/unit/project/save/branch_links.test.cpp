@@ -13,6 +13,7 @@
 #include <filesystem>
 #include <initializer_list>
 #include <string>
+#include <utility>
 
 namespace branch_links_tests {
 
@@ -118,6 +119,32 @@ BOOST_AUTO_TEST_CASE(taking_all_their_files_still_shows_the_line_for_our_address
   git.out.write({{"r/main.tf.json", tfpp_test::read_file(git.theirs.path() / "r/main.tf.json")}});
   BOOST_TEST(rejects([&] { return renamed("shop", 2).save(git.out.path(), strict()); },
                      {"r:t_a.site: ", R"(Moved("t_a.site", "t_a.)"}));
+}
+
+BOOST_AUTO_TEST_CASE(lines_that_git_put_under_another_name_do_not_join_two_objects) {
+  const auto version = [](std::initializer_list<std::pair<const char*, int>> objects) {
+    Root root("r");
+    for (const auto& [name, number] : objects) root.add(Resource("t_a", name).set("n", number));
+    return Project().add(root);
+  };
+  const Project theirs = version({{"db", 2}});
+  const Merge git(version({{"db", 1}}), version({{"store", 1}, {"cache", 9}}), theirs);
+  // Git has lined up the name of our new block with the contents of their changed one.
+  git.out.write({{"r/main.tf.json", R"({"resource": {"t_a": {
+<<<<<<< HEAD
+  "store": {"n": 1},
+=======
+>>>>>>> b
+  "cache": {
+<<<<<<< HEAD
+    "n": 9
+=======
+    "n": 2
+>>>>>>> b
+}}}}
+)"}});
+  BOOST_TEST(rejects([&] { return theirs.save(git.out.path(), strict()); }, {"r:t_a.cache: "}));
+  git.expect_both_states_kept(version({{"db", 2}, {"redis", 9}}));
 }
 
 BOOST_AUTO_TEST_CASE(a_scope_moves_whatever_the_order_of_its_blocks) {

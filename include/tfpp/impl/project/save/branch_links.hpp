@@ -5,6 +5,7 @@
 #include <tfpp/impl/project/save/proposed_moves.hpp>
 
 #include <algorithm>
+#include <cstddef>
 #include <map>
 #include <optional>
 #include <set>
@@ -38,6 +39,9 @@ class BranchLinks {
     for (const ProposedMove& move : proposals_of(finder))
       guesses_.emplace(
           statements_of({RecordedMove{static_cast<const SuggestedMove&>(move)}}).front(), move);
+    std::vector<InstanceAddress>& objects = objects_.emplace_back();
+    for (const InventoryItem& item : branch.items())
+      if (item.is_object()) objects.push_back(item.place);
     stated_.insert(branch.declarations().moves.begin(), branch.declarations().moves.end());
     for (const MoveStatement& move : finder.added_after(branch.declarations().moves)) {
       if (expired.contains(move)) continue;
@@ -63,6 +67,8 @@ class BranchLinks {
   void connect(std::vector<RecordedMove>& moves, const RecordedMove& blank, MoveSuggestions& news,
                std::vector<ProposedMove>& proposals) const {
     std::set<std::string> linked;
+    // The written moves come first, so that they can contradict a guess.
+    bool takes_guesses = false;
     // Each round adds one link to a chain.
     while (true) {
       const MoveGraph graph(after_.declarations(), all_statements(after_, moves));
@@ -73,7 +79,11 @@ class BranchLinks {
       std::set<std::string> ends;
       std::set<std::string> blocks;
       std::set<std::string> on_the_way;
+      const Destinations reached = takes_guesses ? destinations_in(graph) : Destinations();
       for (const MoveStatement& pair : pairs_) {
+        const auto guess = stated_.contains(pair) ? guesses_.end() : guesses_.find(pair);
+        const bool is_guess = guess != guesses_.end();
+        if (is_guess && (!takes_guesses || joins_two_objects(pair, graph, reached))) continue;
         const std::optional<MoveStatement> link = link_for(pair, graph);
         if (!link) continue;
         RecordedMove record = blank;
@@ -94,15 +104,14 @@ class BranchLinks {
         blocks.insert({from + kind, to + kind});
         for (const InstanceAddress& origin : graph.origins_of(link->from))
           on_the_way.insert(MoveStatement::text_of_end(origin));
-        if (const auto guess = guesses_.find(pair);
-            guess != guesses_.end() && !stated_.contains(pair))
+        if (is_guess)
           proposals.push_back(
               {{record.from, record.to, guess->second.reason + " on a merged branch"},
                guess->second.objects,
                guess->second.changes});
         news.moves.push_back(links.emplace_back(std::move(record)));
       }
-      if (links.empty()) return;
+      if (links.empty() && std::exchange(takes_guesses, true)) return;
       // Recorded moves are in the order in which they apply.
       std::vector<RecordedMove> first;
       for (const RecordedMove& move : moves)
@@ -113,6 +122,33 @@ class BranchLinks {
   }
 
  private:
+  /// For each branch, the addresses at which its objects end up, with their blocks and modules.
+  using Destinations = std::vector<std::set<std::string>>;
+
+  [[nodiscard]] Destinations destinations_in(const MoveGraph& graph) const {
+    Destinations all;
+    for (const std::vector<InstanceAddress>& objects : objects_) {
+      std::set<std::string>& own = all.emplace_back();
+      for (const InstanceAddress& object : objects) {
+        const InstanceAddress end = graph.destination_of(object);
+        for (std::size_t size = 1; size <= end.steps.size(); ++size)
+          own.insert({prefix_of(end, size).text(), with_last_key(prefix_of(end, size), "").text()});
+      }
+    }
+    return all;
+  }
+
+  /// Git may put the contents of one block under the name of another, which then looks renamed.
+  /// Such a move is wrong if a branch has objects at both of its ends: Terraform would destroy one.
+  static bool joins_two_objects(const MoveStatement& pair, const MoveGraph& graph,
+                                const Destinations& reached) {
+    const std::string from = MoveStatement::text_of_end(graph.destination_of(pair.from));
+    const std::string to = MoveStatement::text_of_end(graph.destination_of(pair.to));
+    return std::ranges::any_of(reached, [&](const std::set<std::string>& branch) {
+      return branch.contains(from) && branch.contains(to);
+    });
+  }
+
   [[nodiscard]] bool is_settled(const InstanceAddress& address) const {
     const DeclaredAddresses& declared = after_.declarations();
     return declared.may_declare(address) || declared.may_hold(address) ||
@@ -139,6 +175,8 @@ class BranchLinks {
 
   const Inventory& after_;
   std::set<std::string> given_up_;
+  /// The objects of each branch.
+  std::vector<std::vector<InstanceAddress>> objects_{};
   std::set<MoveStatement> pairs_{};
   /// The pairs that a branch has written, and those that its contents suggest.
   std::set<MoveStatement> stated_{};
