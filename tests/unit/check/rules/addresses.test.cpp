@@ -123,6 +123,18 @@ BOOST_AUTO_TEST_CASE(an_import_must_use_the_provider_of_its_resource) {
                  .find("import-provider") != std::string::npos);
 }
 
+BOOST_AUTO_TEST_CASE(an_import_with_a_computed_key_needs_its_target_and_provider_too) {
+  const std::string each = R"(, "for_each": {"k": 1})";
+  const std::string repeated = R"("for_each": {"k": 1})";
+  BOOST_TEST(broken_rules(imported("terraform_data.a[each.key]", repeated, each)) == "");
+  BOOST_TEST(broken_rules(imported("terraform_data.b[each.key]", repeated, each)) ==
+             "import-target");
+  BOOST_TEST(broken_rules(imported("module.m[each.key].terraform_data.a", repeated, each)) ==
+             "import-target");
+  BOOST_TEST(broken_rules(imported("terraform_data.a[each.key]", repeated,
+                                   each + R"(, "provider": "terraform")")) == "import-provider");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace check_addresses_tests

@@ -60,7 +60,7 @@ BOOST_AUTO_TEST_CASE(the_index_must_fit_the_resource) {
   BOOST_TEST(repeated(R"(["x"])", R"("for_each": {"k": 1})") == "import-instance");
   BOOST_TEST(repeated("[]", "") == "");
   BOOST_TEST(rules_of(R"("to": "terraform_data.c[each.key]", "id": "x", "for_each": {"k": 1})") ==
-             "import-instance");
+             "import-target");
   BOOST_TEST(rules_of(R"("to": "terraform_data.a[each.value]", "id": "x", "for_each": [true])") ==
              "invalid-address");
   BOOST_TEST(rules_of(R"("to": "terraform_data.a[each.value.x]", "id": "x", "for_each": [{}])") ==

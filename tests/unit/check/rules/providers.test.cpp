@@ -52,6 +52,12 @@ BOOST_AUTO_TEST_CASE(a_referenced_alias_must_be_configured) {
              "Provider configuration not present\n");
 }
 
+BOOST_AUTO_TEST_CASE(a_repeated_call_is_reported_if_only_the_second_passes_providers) {
+  BOOST_TEST(
+      checked({{"main.tf.json", R"({"module": {"m": {}}, "module": {"m": {"providers": []}}})"}})
+          .contains("duplicate-declaration"));
+}
+
 BOOST_AUTO_TEST_CASE(local_names_of_one_provider_share_its_configurations) {
   BOOST_TEST(
       broken_rules(with_provider("tf.west", R"(, "provider": {"terraform": {"alias": "west"}},

@@ -132,19 +132,27 @@ class AddressCheck : public RuleCheck {
     const std::optional<TargetAddress> address = read_import_target(block, to, steps);
     if (!address) return;
     check_repeated_import(block, to);
-    if (!address->call.empty()) return check_import_into_module(block, *address);
-    const BlockView resource =
-        module_.find(grammar::resource_block.name, {address->type, address->name});
+    if (const BlockView resource = check_import_target(block, *address))
+      check_import_instance(block, *address, steps, resource);
+  }
+
+  /// Checks what does not depend on the keys. Returns the target if this module declares it.
+  BlockView check_import_target(const BlockView& block, const TargetAddress& address) {
+    if (!address.call.empty()) {
+      check_import_into_module(block, address);
+      return {};
+    }
+    BlockView resource = module_.find(grammar::resource_block.name, {address.type, address.name});
     if (resource) {
       check_import_provider(block, resource);
-      check_import_instance(block, *address, steps, resource);
-    } else if (module_.is_whole() && (address->key != 0 || block.get("for_each").exists())) {
+    } else if (module_.is_whole() && (address.key != 0 || block.get("for_each").exists())) {
       report_import(block,
                     {rules::import_target,
-                     joined({"The resource ", address->type, ".", address->name,
+                     joined({"The resource ", address.type, ".", address.name,
                              " is not declared, and Terraform cannot generate configuration for a "
                              "resource with several instances. Declare the resource."})});
     }
+    return resource;
   }
 
   /// Loading has compared the blocks without `for_each`, and only by their text.
@@ -179,7 +187,9 @@ class AddressCheck : public RuleCheck {
   void check_computed_import(const BlockView& block, const Text& to) {
     const ReferenceSteps steps(to.parsed->tree().root(), ReferenceSteps::ComputedIndex::skip);
     if (!steps.is_whole()) return report_import_address(block);
-    if (!read_import_target(block, to, steps)) return;
+    const std::optional<TargetAddress> address = read_import_target(block, to, steps);
+    if (!address) return;
+    check_import_target(block, *address);
     const bool is_terraform = module_.target() && !module_.is_for_opentofu();
     if (!is_terraform || block.get("for_each").exists()) return;
     report_import(block,

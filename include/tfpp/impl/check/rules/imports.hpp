@@ -207,12 +207,10 @@ class ImportCheck {
 
   /// Checks `to` and returns whether it is valid.
   bool check_to(const ValueReader& to, const Target& target, EvaluationHooks& scope) {
-    // Without an index, Terraform may generate the resource; see `AddressCheck`.
-    const bool is_literal = !target.key || target.key->kind() == SyntaxKind::text ||
-                            target.key->kind() == SyntaxKind::number;
-    if (!target.resource && (is_literal || !module_.is_whole())) return true;
-    const bool has_count = target.resource && target.resource.get("count").exists();
-    const bool has_for_each = target.resource && target.resource.get("for_each").exists();
+    // `AddressCheck` reports a resource that is not declared.
+    if (!target.resource) return true;
+    const bool has_count = target.resource.get("count").exists();
+    const bool has_for_each = target.resource.get("for_each").exists();
     if (!target.key) {
       if (!has_count && !has_for_each) return true;
       return fail_instance(

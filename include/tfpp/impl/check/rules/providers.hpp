@@ -63,8 +63,10 @@ class ProviderCheck : public RuleCheck {
     }
     if (row == grammar::module_block) {
       const ValueReader passed = block.get("providers");
-      const bool counts = passed.exists() && is_root_ && module_.is_whole() &&
-                          module_.merged_block(block).get("providers").json() == passed.json();
+      // The first of two calls with one name may lack the argument.
+      const ValueReader merged = module_.merged_block(block).get("providers");
+      const bool counts = passed.exists() && is_root_ && module_.is_whole() && merged.exists() &&
+                          merged.json() == passed.json();
       for (const ObjectMember& member : if_literal(passed).members())
         if (check_instance_key(member.value, row.name) && counts) check_passed(member.value);
     }
