@@ -37,6 +37,8 @@ const Schemas& schemas() {
         "block_types": {
           "boot": {"nesting_mode": "list", "max_items": 1, "block": {"attributes": {
             "encrypted": {"type": "bool", "optional": true}}}},
+          "nic": {"nesting_mode": "list", "block": {"attributes": {
+            "ip": {"type": "string", "optional": true, "computed": true}}}},
           "rule": {"nesting_mode": "set", "block": {"attributes": {
             "protocol": {"type": "string", "required": true},
             "ports": {"type": ["list", "string"], "optional": true}}}}}}}}}}})");
@@ -184,6 +186,32 @@ BOOST_AUTO_TEST_CASE(a_real_plan_shows_what_nobody_set_in_three_ways) {
   plan.schemas = schemas();
   BOOST_TEST(is_set() == "nnnyyyy?n");
   BOOST_TEST(none(plan, creates(), with("pubilc", true)).undecided());
+}
+
+BOOST_AUTO_TEST_CASE(a_real_plan_shows_which_block_of_a_list_sets_an_argument) {
+  const auto is_set = [](const std::string& written) {
+    Plan plan = parse_plan(R"({"format_version": "1.2", "resource_changes": [
+      {"address": "acme_server.a", "type": "acme_server", "name": "a", "change": {
+        "actions": ["create"], "after": {"nic": [{}, {}]},
+        "after_unknown": {"nic": [{"ip": true}, {"ip": true}]}}}],
+      "configuration": {"root_module": {"resources": [
+        {"address": "acme_server.a", "expressions": {"nic": )" +
+                           written + "}}]}}}");
+    plan.schemas = schemas();
+    return std::string{letter_for(none(plan, creates(), with("nic[0].ip"))),
+                       letter_for(none(plan, creates(), with("nic[1].ip")))};
+  };
+  const std::string given = R"({"ip": {"references": ["acme_disk.d.id"]}})";
+  BOOST_TEST(is_set('[' + given + ", {}]") == "yn");
+  BOOST_TEST(is_set("[{}, " + given + ']') == "ny");
+  // A dynamic block, which the plan does not list, has added the other one.
+  BOOST_TEST(is_set('[' + given + ']') == "??");
+}
+
+BOOST_AUTO_TEST_CASE(a_list_that_is_too_short_differs_whatever_the_last_matcher_accepts) {
+  BOOST_TEST(matches(R"(zones = ["a"])", with("zones", elements("a", absent()))) == "nnnn");
+  BOOST_TEST(matches(R"(zones = ["a"])", with("zones", elements("a", not_("b")))) == "nnnn");
+  BOOST_TEST(matches(R"(zones = ["a", "c"])", with("zones", elements("a", not_("b")))) == "yyyy");
 }
 
 BOOST_AUTO_TEST_CASE(an_offline_plan_does_not_know_the_order_of_a_set_of_blocks) {

@@ -113,7 +113,9 @@ class ListRule final : public MatcherRule {
     for (std::size_t i = 0; i < expected_.size() || i < found.size(); ++i) {
       record.in(i, [&] {
         if (i >= expected_.size()) return record.fail(Wording::nothing(), found[i].wording());
-        Access::match(expected_[i], i < found.size() ? found[i] : TestedValue(), record);
+        // A matcher such as `not_("a")` would accept an element that does not exist.
+        if (i >= found.size()) return record.fail(expected_[i].description(), Wording::nothing());
+        Access::match(expected_[i], found[i], record);
       });
     }
   }

@@ -62,7 +62,7 @@ class ConfiguredParts {
                         !sources_.may_be_null(arguments.front(), module_));
         is_constant_ = false;
       } else {
-        in_other(member.value, item, bodies.is_complete, std::move(nested));
+        in_other(member.value, item, bodies, std::move(nested));
       }
     }
   }
@@ -82,7 +82,8 @@ class ConfiguredParts {
     }
   }
 
-  void in_other(const ValueReader& value, SchemaItem item, bool is_complete, Bodies nested) {
+  void in_other(const ValueReader& value, SchemaItem item, const Bodies& outer, Bodies nested) {
+    const bool is_complete = outer.is_complete;
     if (value.is_expr()) {
       if (item.is_required() || item.is_read_only()) return;
       const bool is_unset = is_complete && nested.all.empty() && item && !item.is_block() &&
@@ -100,7 +101,12 @@ class ConfiguredParts {
     } else {
       nested.is_complete = is_complete && are_all_written(nested, value, item);
       in_body(value, nested, item);
-      for (const ValueReader element : value) in_body(element, nested, item);
+      // A list keeps the order of its blocks, so each element has one known block.
+      const bool is_in_order = nested.is_complete && outer.all.size() == 1 && item.is_block() &&
+                               item.nesting() == NestingMode::list;
+      std::size_t index = 0;
+      for (const ValueReader element : value)
+        in_body(element, is_in_order ? Bodies{{nested.all[index++]}, true} : nested, item);
     }
   }
 
