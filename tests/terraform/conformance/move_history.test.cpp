@@ -39,6 +39,13 @@ std::string owner_of(const std::string& address) {
   return address.substr(begin, address.find('_', begin) - begin);
 }
 
+/// Counts the steps of an address that have a key of `for_each`.
+std::size_t text_keys_in(const std::string& address) {
+  std::size_t count = 0;
+  for (std::size_t at = 0; (at = address.find("[\"", at)) != std::string::npos; ++at) ++count;
+  return count;
+}
+
 bool is_about_older_states(const MoveWarning& object) {
   return object.reason.ends_with("to every state first");
 }
@@ -73,10 +80,13 @@ class Batch {
       BOOST_TEST(listed.contains(address), address << " was destroyed\n" << next.report);
     for (const std::string& address : listed)
       BOOST_TEST(destroyed.contains(address), address << " was kept\n" << next.report);
-    // Only a count that reads a variable can differ in another deployment.
+    // Only a count that reads a variable can differ in another deployment. The trigger reads one
+    // too, so tfpp cannot prove that it stays the same if `each.value` replaces a literal in it.
+    std::set<std::string> in_doubt = with_variable_count_;
+    for (const SuggestedMove& move : next.report.moves)
+      if (text_keys_in(move.from) != text_keys_in(move.to)) in_doubt.insert(owner_of(move.from));
     for (const MoveWarning& object : next.report.unknown)
-      BOOST_TEST((with_variable_count_.contains(owner_of(object.address)) ||
-                  is_about_older_states(object)),
+      BOOST_TEST((in_doubt.contains(owner_of(object.address)) || is_about_older_states(object)),
                  object.address << ": " << object.reason);
     BOOST_TEST(destroyed.size() < next.objects.size() / 2, next.report);
     BOOST_TEST_MESSAGE(next.objects.size() << " objects, " << next.report.moves.size() << " moves, "

@@ -9,6 +9,7 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <algorithm>
 #include <cstdint>
 #include <cstdlib>
 #include <set>
@@ -36,6 +37,15 @@ bool is_expected(const RandomDocument& random, const tfpp::Loaded& loaded) {
     if (!random.has_unknown_blocks || diagnostic.rule != "unknown-property") return false;
   }
   return true;
+}
+
+/// Without schemas, the labels of a provider's blocks load as names if the JSON repeats their key.
+/// The generator gives labels to all blocks of these types.
+bool has_lost_labels(const tfpp::BlockView& block) {
+  const bool is_labeled =
+      block.type() == "setting" || block.type() == "rule" || block.type() == "b_lock";
+  return (is_labeled && block.labels().empty()) ||
+         std::ranges::any_of(block.blocks(), has_lost_labels);
 }
 
 /// Writes, loads, and writes again.
@@ -79,7 +89,8 @@ Failure find_fault(const RandomDocument& random) {
   }
   const tfpp::Loaded again = tfpp::load(text, random.load);
   if (!(again.partial() == loaded.partial())) return {"another document when loaded again", text};
-  if (!random.is_decided_by_target && !(loaded.partial() == random.document))
+  if (!random.is_decided_by_target && !(loaded.partial() == random.document) &&
+      std::ranges::none_of(loaded.partial().blocks(), has_lost_labels))
     return {"another document", difference(random.document, loaded.partial())};
   return {};
 }
