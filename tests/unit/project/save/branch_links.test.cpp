@@ -147,6 +147,18 @@ BOOST_AUTO_TEST_CASE(lines_that_git_put_under_another_name_do_not_join_two_objec
   git.expect_both_states_kept(version({{"db", 2}, {"redis", 9}}));
 }
 
+BOOST_AUTO_TEST_CASE(a_rename_meets_a_change_of_the_keys) {
+  const auto version = [](const char* name, bool has_key) {
+    Resource block = Resource("t_a", name).set("n", 7);
+    if (has_key) block.for_each(List{"a"});
+    return Project().add(Root("r").add(block));
+  };
+  for (const bool had_key : {false, true}) {
+    Merge(version("web", had_key), version("site", had_key), version("web", !had_key))
+        .expect_both_states_kept(version("site", !had_key));
+  }
+}
+
 BOOST_AUTO_TEST_CASE(a_scope_moves_whatever_the_order_of_its_blocks) {
   const Moved keyed("t_a.green_web", "t_a.green_web[0]");
   const Resource web = Resource("t_a", "green_web").count(1);

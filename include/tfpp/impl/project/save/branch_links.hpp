@@ -122,7 +122,8 @@ class BranchLinks {
   }
 
  private:
-  /// For each branch, the addresses at which its objects end up, with their blocks and modules.
+  /// For each branch, the addresses at which its objects end up, and those around them. So
+  /// `module.a[0].t.b[1]` also adds `module.a[0].t.b`, `module.a[0]` and `module.a`.
   using Destinations = std::vector<std::set<std::string>>;
 
   [[nodiscard]] Destinations destinations_in(const MoveGraph& graph) const {
@@ -142,10 +143,13 @@ class BranchLinks {
   /// Such a move is wrong if a branch has objects at both of its ends: Terraform would destroy one.
   static bool joins_two_objects(const MoveStatement& pair, const MoveGraph& graph,
                                 const Destinations& reached) {
-    const std::string from = MoveStatement::text_of_end(graph.destination_of(pair.from));
-    const std::string to = MoveStatement::text_of_end(graph.destination_of(pair.to));
+    const InstanceAddress from = graph.destination_of(pair.from);
+    const InstanceAddress to = graph.destination_of(pair.to);
+    // If only the keys change, the block has kept its name, and one object may be at both ends.
+    if (from.without_keys() == to.without_keys()) return false;
     return std::ranges::any_of(reached, [&](const std::set<std::string>& branch) {
-      return branch.contains(from) && branch.contains(to);
+      return branch.contains(MoveStatement::text_of_end(from)) &&
+             branch.contains(MoveStatement::text_of_end(to));
     });
   }
 
