@@ -129,6 +129,8 @@ BOOST_AUTO_TEST_CASE(an_import_with_a_computed_key_needs_its_target_and_provider
   BOOST_TEST(broken_rules(imported("terraform_data.a[each.key]", repeated, each)) == "");
   BOOST_TEST(broken_rules(imported("terraform_data.b[each.key]", repeated, each)) ==
              "import-target");
+  BOOST_TEST(broken_rules(imported("terraform_data.b[terraform.workspace]"), for_opentofu(9)) ==
+             "import-target");
   BOOST_TEST(broken_rules(imported("module.m[each.key].terraform_data.a", repeated, each)) ==
              "import-target");
   BOOST_TEST(broken_rules(imported("terraform_data.a[each.key]", repeated,

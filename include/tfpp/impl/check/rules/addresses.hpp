@@ -132,12 +132,13 @@ class AddressCheck : public RuleCheck {
     const std::optional<TargetAddress> address = read_import_target(block, to, steps);
     if (!address) return;
     check_repeated_import(block, to);
-    if (const BlockView resource = check_import_target(block, *address))
+    if (const BlockView resource = check_import_target(block, *address, address->key != 0))
       check_import_instance(block, *address, steps, resource);
   }
 
-  /// Checks what does not depend on the keys. Returns the target if this module declares it.
-  BlockView check_import_target(const BlockView& block, const TargetAddress& address) {
+  /// Checks all but the value of the key. Returns the target if this module declares it.
+  BlockView check_import_target(const BlockView& block, const TargetAddress& address,
+                                bool has_key) {
     if (!address.call.empty()) {
       check_import_into_module(block, address);
       return {};
@@ -145,7 +146,7 @@ class AddressCheck : public RuleCheck {
     BlockView resource = module_.find(grammar::resource_block.name, {address.type, address.name});
     if (resource) {
       check_import_provider(block, resource);
-    } else if (module_.is_whole() && (address.key != 0 || block.get("for_each").exists())) {
+    } else if (module_.is_whole() && (has_key || block.get("for_each").exists())) {
       report_import(block,
                     {rules::import_target,
                      joined({"The resource ", address.type, ".", address.name,
@@ -189,7 +190,7 @@ class AddressCheck : public RuleCheck {
     if (!steps.is_whole()) return report_import_address(block);
     const std::optional<TargetAddress> address = read_import_target(block, to, steps);
     if (!address) return;
-    check_import_target(block, *address);
+    check_import_target(block, *address, /*has_key=*/true);
     const bool is_terraform = module_.target() && !module_.is_for_opentofu();
     if (!is_terraform || block.get("for_each").exists()) return;
     report_import(block,
