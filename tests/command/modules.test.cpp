@@ -140,7 +140,7 @@ BOOST_AUTO_TEST_CASE(a_directory_with_only_subdirectories_suggests_recursion) {
                           {"new/dev/main.tf", one},
                           {"docs/images/a.txt", ""},
                           {"docs/other/a.txt", ""}});
-  for (const char* script : {"tfpp check old", "tfpp diff old new"}) {
+  for (const char* script : {"tfpp check old", "tfpp diff old new", "tfpp diff old docs/other"}) {
     const ProcessResult result = box.run(script);
     BOOST_TEST(result.status == 2);
     BOOST_TEST(has(result.err, "; to search its subdirectories, pass --recursive\n"), result.err);

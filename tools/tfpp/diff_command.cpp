@@ -264,7 +264,7 @@ class TreeComparison {
     ComparedSide before = side(old_path, name);
     ComparedSide after = side(new_path, name);
     if (!before.has_files && !after.has_files && name.empty()) {
-      print_failure(CommandError(no_module_text(old_path)));
+      print_failure(CommandError(no_module_text(old_path) + recursion_advice(old_path)));
       throw CommandError(no_module_text(new_path) + recursion_advice(new_path));
     }
     for (const std::string& path : {old_path, new_path}) {
