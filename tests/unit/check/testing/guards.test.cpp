@@ -39,6 +39,10 @@ const Schemas& schemas() {
             "encrypted": {"type": "bool", "optional": true}}}},
           "nic": {"nesting_mode": "list", "block": {"attributes": {
             "ip": {"type": "string", "optional": true, "computed": true}}}},
+          "peer": {"nesting_mode": "set", "block": {
+            "attributes": {"ip": {"type": "string", "optional": true, "computed": true}},
+            "block_types": {"link": {"nesting_mode": "list", "block": {"attributes": {
+              "mac": {"type": "string", "optional": true, "computed": true}}}}}}},
           "rule": {"nesting_mode": "set", "block": {"attributes": {
             "protocol": {"type": "string", "required": true},
             "ports": {"type": ["list", "string"], "optional": true}}}}}}}}}}})");
@@ -212,6 +216,21 @@ BOOST_AUTO_TEST_CASE(a_list_that_is_too_short_differs_whatever_the_last_matcher_
   BOOST_TEST(matches(R"(zones = ["a"])", with("zones", elements("a", absent()))) == "nnnn");
   BOOST_TEST(matches(R"(zones = ["a"])", with("zones", elements("a", not_("b")))) == "nnnn");
   BOOST_TEST(matches(R"(zones = ["a", "c"])", with("zones", elements("a", not_("b")))) == "yyyy");
+}
+
+BOOST_AUTO_TEST_CASE(an_offline_plan_joins_equal_blocks_of_a_set_before_the_provider_fills_them) {
+  const auto has_one = [](const std::string& first, const std::string& second) {
+    return matches("peer {\n" + first + "\n}\npeer {\n" + second + "\n}",
+                   with("peer", elements(anything())), "resource acme_server other {}")
+        .back();
+  };
+  BOOST_TEST(has_one("ip = null", "") == 'y');
+  BOOST_TEST(has_one("link {}", "link {}") == 'y');
+  BOOST_TEST(has_one("ip = \"a\"", "") == 'n');
+  BOOST_TEST(has_one("link {}", "") == 'n');
+  // These may turn out to differ.
+  BOOST_TEST(has_one("ip = acme_server.other.id", "ip = acme_server.other.key") != 'y');
+  BOOST_TEST(has_one("link { mac = acme_server.other.id }", "link {}") != 'y');
 }
 
 BOOST_AUTO_TEST_CASE(an_offline_plan_does_not_know_the_order_of_a_set_of_blocks) {

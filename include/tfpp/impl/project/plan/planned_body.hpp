@@ -59,6 +59,7 @@ class PlannedBody {
       if (const PlannedAttribute* const same = find_attribute(out, type)) {
         out[static_cast<std::size_t>(same - out.data())] = {type, {}, {}, found.causes};
         out[static_cast<std::size_t>(same - out.data())].causes.flags |= Causes::offline;
+        ++unknown_parts_;
       } else if (!found.is_known || !found.shown.empty() || !schema) {
         more.push_back(collected(type, found));
       }
@@ -147,6 +148,7 @@ class PlannedBody {
   void add_argument(Attributes& out, SchemaItem body, SchemaItem item, const ValueReader& source,
                     const EvaluatedValue& mock) {
     Traced given = scope_.evaluate(source);
+    if (!given.value.is_wholly_known()) ++unknown_parts_;
     // A provider may take its settings from the environment.
     if (given.value.is_null() && item.is_required() &&
         (is_stored() || is_in(grammar::ephemeral_block)) && !body.is_attribute_as_blocks() &&
@@ -249,19 +251,21 @@ class PlannedBody {
     return with_marks(result, marks_of(value));
   }
 
+  /// Returns the same text for values that agree in their known parts and in what is unknown.
+  static std::string key_of(const EvaluatedValue& value) {
+    return JsonValue(PlannedJson{value}).json() +
+           JsonValue(PlannedJson{value, PlannedJson::Part::unknown}).json();
+  }
+
   /// Returns the masks of `parts` in the order that those have in `set`.
   static std::vector<EvaluatedValue> in_order_of(const EvaluatedValue& set,
                                                  const std::vector<EvaluatedValue>& parts,
                                                  const std::vector<EvaluatedValue>& masks) {
-    const auto key = [](const EvaluatedValue& part) {
-      return JsonValue(PlannedJson{part}).json() +
-             JsonValue(PlannedJson{part, PlannedJson::Part::unknown}).json();
-    };
     std::multimap<std::string, EvaluatedValue> all;
-    for (std::size_t i = 0; i < parts.size(); ++i) all.emplace(key(parts[i]), masks[i]);
+    for (std::size_t i = 0; i < parts.size(); ++i) all.emplace(key_of(parts[i]), masks[i]);
     std::vector<EvaluatedValue> out;
     for (const EvaluatedValue& element : set.elements()) {
-      const auto [first, last] = all.equal_range(key(element));
+      const auto [first, last] = all.equal_range(key_of(element));
       out.push_back(first == last ? EvaluatedValue::null() : all.extract(first).mapped());
     }
     return out;
@@ -323,7 +327,7 @@ class PlannedBody {
     /// The number of blocks, including equal ones, and the `for_each` that made the last of them.
     std::size_t count = 0;
     ValueReader source{};
-    /// The JSON of the known blocks in a set.
+    /// The `key_of` each block in a set whose configuration is known.
     std::set<std::string> distinct{};
 
     [[nodiscard]] bool is_set() const noexcept {
@@ -351,6 +355,7 @@ class PlannedBody {
            EvaluatedMarks marks = EvaluatedMarks::none) {
     const EvaluatedValue mock = mock_for(found.mock, found.shown.size());
     ++found.count;
+    const std::size_t unknown_before = unknown_parts_;
     const bool has_stack = scope_.plan().findings.has_stack(++depth_, scope_.site());
     Attributes given = has_stack ? attributes(block, found.item, mock) : Attributes();
     --depth_;
@@ -362,9 +367,9 @@ class PlannedBody {
     std::vector<std::string_view> defaults;
     EvaluatedValue shown = shape_.shown(found.item, given, defaults);
     defaults_.insert(defaults.begin(), defaults.end());
-    // A set keeps one of several equal blocks.
-    if (found.is_set() && shown.is_wholly_known() && scope_.spend(shown.weight()) &&
-        !found.distinct.insert(JsonValue(PlannedJson{shown}).json()).second)
+    // A set keeps one of several equal blocks, even if the provider computes a part of each.
+    if (found.is_set() && unknown_parts_ == unknown_before && scope_.spend(shown.weight()) &&
+        !found.distinct.insert(key_of(shown)).second)
       return;
     found.shown.push_back({std::string(label), std::move(shown)});
     found.referenced.push_back({std::string(label), shape_.referenced(found.item, given)});
@@ -418,6 +423,7 @@ class PlannedBody {
         out.referenced = convert(all, shape_.types().exact(found.item.type())).value;
     }
     if (found.is_known) return out;
+    ++unknown_parts_;
     std::vector<EvaluatedValue> certain;
     certain.reserve(found.shown.size());
     for (EvaluatedValue::Member& block : found.shown) certain.push_back(std::move(block.value));
@@ -440,6 +446,8 @@ class PlannedBody {
   bool makes_up_ = false;
   std::set<std::string_view> defaults_{};
   std::size_t depth_ = 0;
+  /// Counts the arguments and types of blocks whose configuration is not known.
+  std::size_t unknown_parts_ = 0;
 };
 
 }  // namespace tfpp::detail
