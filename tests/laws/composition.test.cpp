@@ -11,8 +11,10 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <algorithm>
 #include <cmath>
 #include <cstddef>
+#include <iterator>
 #include <string>
 #include <vector>
 
@@ -155,6 +157,7 @@ BOOST_AUTO_TEST_CASE(an_operand_acts_like_a_local_that_holds_it,
   Random random(3);
   const std::vector<Operation> all = operations();
   const std::vector<Detour> ways = detours();
+  BOOST_TEST(2 * std::ranges::count_if(all, takes_comment) > std::ssize(all));
   Locals locals(
       {{"n", 7},
        {"no", false},
