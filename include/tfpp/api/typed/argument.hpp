@@ -70,7 +70,7 @@ class PendingArgument {
   Effect effect_ = Effect::replace;
 };
 
-/// Fails to compile, for designators where the type `T` of `Name` takes none.
+/// Reports at compile time that the argument `Name`, of the type `T`, does not take designators.
 template <const char* Name, class T>
 struct StrayDesignators {
   static_assert(is_value<typed::Argument<Name, T>>, TFPP_NOT_IN_BRACES);

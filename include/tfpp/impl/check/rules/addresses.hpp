@@ -136,7 +136,8 @@ class AddressCheck : public RuleCheck {
       check_import_instance(block, *address, steps, resource);
   }
 
-  /// Checks all but the value of the key. Returns the target if this module declares it.
+  /// Checks that the target of an `import` is declared, and that the providers of both agree.
+  /// Returns the target if it is a resource of this module.
   BlockView check_import_target(const BlockView& block, const TargetAddress& address,
                                 bool has_key) {
     if (!address.call.empty()) {

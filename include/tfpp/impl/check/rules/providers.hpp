@@ -63,7 +63,7 @@ class ProviderCheck : public RuleCheck {
     }
     if (row == grammar::module_block) {
       const ValueReader passed = block.get("providers");
-      // The first of two calls with one name may lack the argument.
+      // If two calls have the same name, this finds the first, which may have no `providers`.
       const ValueReader merged = module_.merged_block(block).get("providers");
       const bool counts = passed.exists() && is_root_ && module_.is_whole() && merged.exists() &&
                           merged.json() == passed.json();

@@ -327,7 +327,7 @@ class PlannedBody {
     /// The number of blocks, including equal ones, and the `for_each` that made the last of them.
     std::size_t count = 0;
     ValueReader source{};
-    /// The `key_of` each block in a set whose configuration is known.
+    /// For a set, the result of `key_of` for each block whose arguments are all known.
     std::set<std::string> distinct{};
 
     [[nodiscard]] bool is_set() const noexcept {
@@ -446,7 +446,8 @@ class PlannedBody {
   bool makes_up_ = false;
   std::set<std::string_view> defaults_{};
   std::size_t depth_ = 0;
-  /// Counts the arguments and types of blocks whose configuration is not known.
+  /// Counts the unknown arguments and nested blocks so far. If it does not grow while a block is
+  /// evaluated, only the provider can leave a part of that block unknown.
   std::size_t unknown_parts_ = 0;
 };
 

@@ -101,7 +101,7 @@ class ConfiguredParts {
     } else {
       nested.is_complete = is_complete && are_all_written(nested, value, item);
       in_body(value, nested, item);
-      // A list keeps the order of its blocks, so each element has one known block.
+      // A list keeps the order of its blocks, so the nth element comes from the nth written block.
       const bool is_in_order = nested.is_complete && outer.all.size() == 1 && item.is_block() &&
                                item.nesting() == NestingMode::list;
       std::size_t index = 0;
