@@ -5,6 +5,7 @@
 #include "server.hpp"
 #include <tfpp/schema.hpp>
 #include <tfpp/source_map.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <fcntl.h>
 #include <unistd.h>

@@ -46,14 +46,13 @@ Locals by_purpose(const Expr& all) {
             all, [](Expr name, Expr service) { return entry(service.attr("team"), name); },
             grouped)},
        // Nested loops: the inner lambda can use the outer variables.
-       {"instances",
-        fn::flatten(for_list(
-            all,
-            [](Expr name, Expr service) {
-              return for_list(service.attr("zones"), [&](Expr zone) {
-                return Object{{"name", tmpl("{}-{}", name, zone)}, {"port", service.attr("port")}};
-              });
-            }))},
+       {"instances", fn::flatten(for_list(all,
+                                          [](Expr name, Expr service) {
+                                            return for_list(service.attr("zones"), [&](Expr zone) {
+                                              return Object{{"name", tmpl("{}-{}", name, zone)},
+                                                            {"port", service.attr("port")}};
+                                            });
+                                          }))},
        // Expands a list into function arguments.
        {"highest_port", fn::max(expand(local("ports")))}});
 }

@@ -24,9 +24,7 @@ Stack stack_of(const std::string& text, const Deployment& deployment = {}) {
 
 bool fails(const Verdict& verdict) { return !verdict && !verdict.undecided(); }
 
-bool says(const Verdict& verdict, const char* part) {
-  return verdict.message().find(part) != std::string::npos;
-}
+bool says(const Verdict& verdict, const char* part) { return verdict.message().contains(part); }
 
 std::string open_group(const std::string& count, const std::string& range = R"("0.0.0.0/0")") {
   return "resource aws_security_group g {\ncount = " + count +
@@ -156,7 +154,8 @@ BOOST_AUTO_TEST_CASE(a_closed_account_covers_the_buckets_that_are_left_out) {
     resource aws_s3_bucket other {
       provider = aws.audit
       for_each = var.names
-    })")).undecided());
+    })"))
+                 .undecided());
 }
 
 BOOST_AUTO_TEST_CASE(the_range_of_a_vpc_is_not_the_internet_and_decides_nothing_else) {

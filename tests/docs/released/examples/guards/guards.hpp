@@ -21,15 +21,14 @@ inline Verdict require(const std::string& rule, const std::vector<Verdict>& part
   std::string doubts;
   for (const Verdict& part : parts) {
     std::string& text = part.undecided() ? doubts : failures;
-    if (!part && text.find(part.message()) == std::string::npos) text += "\n" + part.message();
+    if (!part && !text.contains(part.message())) text += "\n" + part.message();
   }
   if (!failures.empty()) return {false, "expected that " + rule + failures};
   const std::string advice =
       "\nPass the account to planned, as in Deployment{.account = \"123456789012\"}. For a "
       "provider "
       "with other credentials, mock the data source.";
-  if (doubts.find("aws_caller_identity") != std::string::npos && !doubts.ends_with(advice))
-    doubts += advice;
+  if (doubts.contains("aws_caller_identity") && !doubts.ends_with(advice)) doubts += advice;
   return doubts.empty() ? Verdict(true, rule)
                         : Verdict::cannot_tell("cannot tell whether " + rule + doubts);
 }
@@ -66,7 +65,8 @@ inline Verdict in_each_root(const Stack& stack, Verdict (*guard)(const Plan&)) {
   for (const auto& [root, plan] : stack.roots) {
     const Verdict own = guard(plan);
     const std::string message = "in " + root + ": " + own.message();
-    parts.push_back(own.undecided() ? Verdict::cannot_tell(message) : Verdict(bool(own), message));
+    parts.push_back(own.undecided() ? Verdict::cannot_tell(message)
+                                    : Verdict(static_cast<bool>(own), message));
   }
   return require("each root follows the rule", parts);
 }

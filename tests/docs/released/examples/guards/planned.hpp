@@ -94,9 +94,9 @@ inline std::string credentials_of(const ResourceChange& provider) {
        {"access_key", "assume_role", "assume_role_with_web_identity", "profile",
         "shared_config_files", "shared_credentials_file", "shared_credentials_files"}) {
     const ValueReader unknown = provider.after_unknown[name];
-    if (unknown && unknown.json().find("true") != std::string::npos) return own;
+    if (unknown.exists() && unknown.json().contains("true")) return own;
     const ValueReader value = provider.after[name];
-    if (value && !value.is_null() && value.json() != "[]") out += name + value.json();
+    if (value.exists() && !value.is_null() && value.json() != "[]") out += name + value.json();
   }
   return out;
 }

@@ -10,16 +10,17 @@
 #include <string>
 #include <vector>
 
-struct Service {
+struct ServiceValues {
   std::string name;
   std::vector<std::string> zones;
   bool backup = false;
 };
 
-inline tfpp::Document services(const std::filesystem::path& file, const std::vector<Service>& all) {
+inline tfpp::Document services(const std::filesystem::path& file,
+                               const std::vector<ServiceValues>& all) {
   const tfpp::Document model = tfpp::load_file(file).value();
   tfpp::Document doc;
-  for (const Service& service : all) {
+  for (const ServiceValues& service : all) {
     const tfpp::Object values{
         {"name", service.name}, {"zones", service.zones}, {"backup", service.backup}};
     tfpp::Scope(doc, service.name).add(tfpp::render_template(model, values));

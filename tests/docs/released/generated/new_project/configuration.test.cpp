@@ -11,10 +11,8 @@ static tfpp::Plan plan(const Settings& given) {
 }
 
 BOOST_AUTO_TEST_CASE(the_configuration_is_valid) {
-  tfpp::CheckOptions options = check_options();
-  // A note says what was not checked, such as a module that the target install_modules has
-  // not installed.
-  BOOST_TEST(checks_clean(folder_with(configuration(settings())), options));
+  // This also fails for a remote module that the target install_modules has not installed.
+  BOOST_TEST(checks_clean(folder_with(configuration(settings())), check_options()));
 }
 
 // If this fails, run build/generate, and commit what it writes.

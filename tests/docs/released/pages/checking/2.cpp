@@ -6,6 +6,6 @@ using namespace tfpp;
 
 int main() {
   Document doc;
-  doc.add(Resource("aws_s3_bucket", "logs").set("bucket", "acme-${terraform.workspace}"));
+  doc.add(Variable("region"));
   std::cout << check(doc, {.lint = true});
 }

@@ -22,18 +22,16 @@ const MoveSuggestions found = suggest_moves(before, after);
 after.add(found.blocks());
 std::cout << found;
 } else if (std::getenv("BLOCK_5")) {
-const ProjectOptions options{.moves = MoveHistory{.version = 4}, .accepted_moves = {"prod:aws_s3_bucket.old"}};
-Project().add(Root("prod").add(bucket("old", "acme-logs"))).save("out", options);
-std::cout << Project().add(Root("prod").add(bucket("logs", "acme-logs"))).save("out", options);
-} else if (std::getenv("BLOCK_7")) {
-const ProjectOptions options{.moves = MoveHistory{}};
-Project().add(Root("prod").add(bucket("old", "acme-logs"))).save("out", options);
+Project().add(Root("prod").add(bucket("old", "acme-logs"))).save("out");
 try {
-  const auto changed = bucket("logs", "acme-logs").set("force_destroy", true);
-  Project().add(Root("prod").add(changed)).save("out", options);
+  Project().add(Root("prod").add(bucket("logs", "acme-logs"))).save("out");
 } catch (const Error& error) {
   std::cout << error.what() << '\n';
 }
+} else if (std::getenv("BLOCK_7")) {
+const ProjectOptions options{.moves = {.version = 4}, .accepted_moves = {"prod:aws_s3_bucket.old"}};
+Project().add(Root("prod").add(bucket("old", "acme-logs"))).save("accepted");
+std::cout << Project().add(Root("prod").add(bucket("logs", "acme-logs"))).save("accepted", options);
 } else if (std::getenv("BLOCK_9")) {
 Project project;
 project.add(Root("prod").add(bucket("green_logs", "acme-logs"), bucket("green_media", "acme-media")));

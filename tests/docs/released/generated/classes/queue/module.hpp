@@ -55,13 +55,20 @@ struct Module
 
   /// Required.
   Module& name(
-      tf::Argument<names::name, tf::String, tf::required | tf::nullable> value) TFPP_LIFETIMEBOUND {
+      tf::Argument<names::name, tf::String, tf::required | tf::nullable> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Module name(
+      tf::Argument<names::name, tf::String, tf::required | tf::nullable> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 
   /// Default: []
-  Module& zones(tf::Argument<names::zones, tf::List<tf::String>> value) TFPP_LIFETIMEBOUND {
+  Module& zones(tf::Argument<names::zones, tf::List<tf::String>> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Module zones(tf::Argument<names::zones, tf::List<tf::String>> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 };
 

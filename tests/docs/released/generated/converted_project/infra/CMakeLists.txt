@@ -1,7 +1,7 @@
-cmake_minimum_required(VERSION 3.24)
+cmake_minimum_required(VERSION 4.4)
 project(infra LANGUAGES CXX)
 
-find_package(tfpp 0.11 CONFIG)
+find_package(tfpp 0.12 CONFIG)
 if(NOT TARGET tfpp::compiled AND tfpp_DIR)
   message(FATAL_ERROR [[
 tfpp is installed, but cannot be used for the reason above.
@@ -10,9 +10,9 @@ This project needs all of tfpp, and Boost 1.81 or newer with Boost.JSON. On Debi
 If Boost is installed under another prefix, add that to CMAKE_PREFIX_PATH.]])
 elseif(NOT TARGET tfpp::compiled)
   message(FATAL_ERROR [[
-This project needs tfpp 0.11 or later, and CMake found no such version.
-Install the packages that tfpp and this project need. On Debian 12:
-    sudo apt-get install g++ cmake make ninja-build libboost1.81-dev libboost-json1.81-dev
+This project needs tfpp 0.12 or later, and CMake found no such version.
+tfpp and this project need g++ 16, CMake 4.4 and some packages. On Debian 12:
+    sudo apt-get install make ninja-build libboost1.81-dev libboost-json1.81-dev
     sudo apt-get install libboost-test1.81-dev libcli11-dev libre2-dev libyaml-dev
     sudo apt-get install libssl-dev zlib1g-dev libutf8proc-dev
 Then run these commands in a copy of tfpp's source:
@@ -27,6 +27,8 @@ endif()
 find_package(Threads REQUIRED)
 # Editors and clangd read build/compile_commands.json.
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
+# Scanning for C++ modules slows down every build. If you use them, remove the next line.
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 # With this option, a library and a program cannot share a precompiled header.
 set(CMAKE_POSITION_INDEPENDENT_CODE OFF)
 

@@ -11,13 +11,11 @@ tfpp::CheckOptions check_options() {
   return {.schemas = &schemas(), .lint = true, .errors = {"undeclared-move-target"}};
 }
 
-// A renamed resource gets a moved block. Any other address that disappears stops the save, until
-// you add a move or accept the loss, as in {"ROOT:terraform_data.web"}. A changed argument can
-// still replace a resource, so read the plan.
+// If an address disappears, the save stops, and prints the command that accepts the move or the
+// loss. A changed argument can still replace a resource, so read the plan.
 tfpp::ProjectOptions save_options() {
   return {.write = {.line_width = 100, .attributes_as_blocks = true},
-          .moves = tfpp::MoveHistory{.version = 1},
-          .accepted_losses = {},
+          .moves = {.version = 1},
           .keep_layout = true};
 }
 

@@ -8,9 +8,9 @@ using namespace tfpp::testing;
 
 BOOST_AUTO_TEST_CASE(the_configuration_is_valid) {
   // A note says what was not checked, such as a module that the target install_modules has
-  // not installed. To fail on notes too, set fail_on_notes in check_options().
+  // not installed.
   const tfpp::Diagnostics found = new_findings(configuration());
-  BOOST_TEST(found.empty(), found);
+  BOOST_TEST((found.empty() && found.notes().empty()), found);
 }
 
 // If this fails, run build/generate, and commit what it writes.

@@ -46,8 +46,11 @@ struct Disk : tf::TypedBody<Disk<Lazy>> {
   explicit Disk(tf::Blank) {}
 
   /// Required.
-  Disk& size(tf::Argument<names::size, tf::Number, tf::required> value) TFPP_LIFETIMEBOUND {
+  Disk& size(tf::Argument<names::size, tf::Number, tf::required> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Disk size(tf::Argument<names::size, tf::Number, tf::required> value) && {
+    return ::std::move(tf::store(*this, value));
   }
 };
 
@@ -110,29 +113,44 @@ struct Server
 
   /// Adds blocks.
   template <class = void>
-  Server& disk(tf::Blocks<names::disk, Disk, tf::overloaded> value) TFPP_LIFETIMEBOUND {
+  Server& disk(tf::Blocks<names::disk, Disk, tf::overloaded> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
   }
   Server& disk(const server::DiskBraces<Disk>& given,
-      tf::Location where = tf::Location::current()) TFPP_LIFETIMEBOUND {
+      tf::Location where = tf::Location::current()) & TFPP_LIFETIMEBOUND {
     tf::Blocks<names::disk, Disk, tf::overloaded> value(Disk(given.tfpp_required(where)), where);
     return tf::store(*this, value);
+  }
+  template <class = void>
+  [[nodiscard]] Server disk(tf::Blocks<names::disk, Disk, tf::overloaded> value) && {
+    return ::std::move(tf::store(*this, value));
+  }
+  [[nodiscard]] Server disk(const server::DiskBraces<Disk>& given,
+      tf::Location where = tf::Location::current()) && {
+    tf::Blocks<names::disk, Disk, tf::overloaded> value(Disk(given.tfpp_required(where)), where);
+    return ::std::move(tf::store(*this, value));
   }
   TFPP_REMEDY("write disk({.size = ...}) with exactly these arguments, or pass [](auto& it) { it.name(x); }")
   void disk(...) const volatile TFPP_REFUSED;
   using Base::disk;
 
   /// Required.
-  Server& image(tf::Argument<names::image, tf::String, tf::required> value) TFPP_LIFETIMEBOUND {
+  Server& image(tf::Argument<names::image, tf::String, tf::required> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Server image(tf::Argument<names::image, tf::String, tf::required> value) && {
+    return ::std::move(tf::store(*this, value));
   }
   using Base::image;
 
   Server& ip(tf::ReadOnly<names::ip>) const;
   using Base::ip;
 
-  Server& tags(tf::Argument<names::tags, tf::Map<tf::String>> value) TFPP_LIFETIMEBOUND {
+  Server& tags(tf::Argument<names::tags, tf::Map<tf::String>> value) & TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
+  }
+  [[nodiscard]] Server tags(tf::Argument<names::tags, tf::Map<tf::String>> value) && {
+    return ::std::move(tf::store(*this, value));
   }
   using Base::tags;
 };

@@ -16,12 +16,12 @@ int main() {
           }));
   const auto ips = for_map(web, [](Expr color, Expr it) { return entry(color, it.attr("public_ip")); });
   Document().add(disks, web, Output("ips").value(ips)).save("main.tf");
-if (std::getenv("BLOCK_5")) {
+if (std::getenv("BLOCK_17")) {
 const Data zones("aws_availability_zones", "all");
 const auto disk = Resource("aws_ebs_volume", "data").for_each(fn::toset(zones.attr("names"))).set("availability_zone", each::key);
 const auto address = Resource("aws_eip", "web").for_each(web).set("instance", each::value.attr("id"));
 std::cout << to_hcl(Document().add(zones, disk, address));
-} else if (std::getenv("BLOCK_7")) {
+} else if (std::getenv("BLOCK_19")) {
 const auto cert = Resource("aws_acm_certificate", "site").set("domain_name", "example.com").set("validation_method", "DNS");
 const auto by_domain = for_map(cert.attr("domain_validation_options"), [](Expr it) { return entry(it.attr("domain_name"), it); });
 const auto record = Resource("aws_route53_record", "proof")

@@ -18,7 +18,7 @@ int main() {
   doc.comment("Generated; do not edit.");
   doc.add(queue);
   doc.save("main.tf.json");
-if (std::getenv("BLOCK_3")) {
+if (std::getenv("BLOCK_11")) {
 Document rules;
 rules.add(Resource("aws_wafv2_ip_set", "office")
               .set("name", "office")
@@ -27,18 +27,18 @@ rules.add(Resource("aws_wafv2_ip_set", "office")
               .set("addresses", List{"10.1.0.0/16", comment_after("10.3.0.0/16", "remove after the audit")})
               .set("tags", {{"Owner", comment_after("network", "pays for it")}}));
 std::cout << to_hcl(rules);
-} else if (std::getenv("BLOCK_5")) {
+} else if (std::getenv("BLOCK_13")) {
 Document audit;
 audit.add(Locals().set("readers", List{"10.1.0.0/16", comment_after("10.3.0.0/16", "remove after the audit")}));
 std::cout << to_json(audit);
-} else if (std::getenv("BLOCK_7")) {
+} else if (std::getenv("BLOCK_15")) {
 Document pinned;
 pinned.add(Terraform()
                .required_provider("aws", {.source = "hashicorp/aws", .version = "6.1.0"})
                .comment_above("renovate: datasource=terraform-provider", "required_providers.aws.version"));
 pinned.add(Variable("token").sensitive(true).comment_after("sensitive", "it opens the registry"));
 std::cout << to_hcl(pinned);
-} else if (std::getenv("BLOCK_9")) {
+} else if (std::getenv("BLOCK_17")) {
 Document storage;
 storage.comment_here("--- Logs ---");
 storage.add(Resource("aws_s3_bucket", "logs")
@@ -47,13 +47,13 @@ storage.add(Resource("aws_s3_bucket", "logs")
                 .set("bucket", "shop-logs"));
 storage.add(Locals().set("regions", List{"eu-west-1"}.comment_here("us-east-1 follows in May")));
 std::cout << to_hcl(storage);
-} else if (std::getenv("BLOCK_11")) {
+} else if (std::getenv("BLOCK_19")) {
 Document mixed;
 mixed.add(Resource("aws_sns_topic", "one"), Resource("aws_sqs_queue", "two"), Resource("aws_sns_topic", "three"));
 std::cout << to_json(mixed);
-} else if (std::getenv("BLOCK_13")) {
+} else if (std::getenv("BLOCK_21")) {
 std::cout << to_json(doc, {.layout = Layout::compact, .order = Order::sorted}) << '\n';
-} else if (std::getenv("BLOCK_15")) {
+} else if (std::getenv("BLOCK_23")) {
 const Loaded loaded = load_file("main.tf.json");
 std::cerr << loaded.diagnostics();
 if (loaded.diagnostics().has_errors()) return 1;
@@ -63,7 +63,7 @@ Document next;
 next.comment("Generated; do not edit.");
 next.add(Resource(queue).set("delay_seconds", 30));
 std::cout << diff(*loaded, next);
-} else if (std::getenv("BLOCK_17")) {
+} else if (std::getenv("BLOCK_25")) {
 const Verification verified = verify(doc);
 std::cout << verified << '\n';
 if (!verified) return 1;

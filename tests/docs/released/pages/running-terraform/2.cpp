@@ -15,7 +15,7 @@ int main() {
             Run("rejects").command(Command::plan).variables({{"env", ""}}).expect_failures(env));
   tests.save("main.tftest.hcl");
   std::cout << to_hcl(tests);
-if (std::getenv("BLOCK_3")) {
+if (std::getenv("BLOCK_9")) {
 TestFile mocked;
 mocked.add(MockProvider("aws").mock_data(MockData("aws_ami").defaults({{"id", "ami-1"}})));
 mocked.add(OverrideModule(module("net")).outputs({{"vpc_id", "vpc-1"}}));

@@ -14,8 +14,6 @@ Resource alarm(std::string_view name) {
   return Resource("terraform_data", name).set("input", resource("aws_sqs_queue", "jobs").attr("name"));
 }
 
-const ProjectOptions options{.moves = MoveHistory{}};
-
 int main() {
   std::filesystem::create_directories("infra/prod");
   std::ofstream("infra/prod/main.tf") << R"(resource "aws_sqs_queue" "jobs" { name = "jobs" })";
@@ -24,15 +22,15 @@ int main() {
   const Diagnostics found = check(project);
   std::cerr << found;
   if (found.has_errors()) return 1;
-  std::cout << project.save("infra", options);
-if (std::getenv("BLOCK_3")) {
+  std::cout << project.save("infra");
+if (std::getenv("BLOCK_15")) {
 std::ofstream("infra/prod/main.tf") << "# The queue is in alarms.tf now.\n";
 const auto queue = Resource("aws_sqs_queue", "jobs").set("name", "jobs");
-std::cout << infrastructure(Document().add(queue, alarm("backlog"))).save("infra", options);
-} else if (std::getenv("BLOCK_5")) {
-Project().laid_over("ours").add(Root("prod").file("outputs.tf", Document().add(Output("port").value(80)))).save("ours", options);
-std::cout << Project().laid_over("ours").hand_back("prod/outputs.tf").save("ours", options);
-} else if (std::getenv("BLOCK_7")) {
+std::cout << infrastructure(Document().add(queue, alarm("backlog"))).save("infra");
+} else if (std::getenv("BLOCK_17")) {
+Project().laid_over("ours").add(Root("prod").file("outputs.tf", Document().add(Output("port").value(80)))).save("ours");
+std::cout << Project().laid_over("ours").hand_back("prod/outputs.tf").save("ours");
+} else if (std::getenv("BLOCK_19")) {
 const auto pinned = [](const char* version) {
   return Project().laid_over("pinned").add(
       Root(".").file("versions.tf", Document().add(Terraform().required_version(version))));

@@ -42,6 +42,6 @@ std::cout << to_hcl(app);
 } else if (std::getenv("BLOCK_18")) {
 Document ported = render_template(model, {{"name", "jobs"}, {"retries", 5}});
 ported.add(Moved("aws_sqs_queue.failed", "aws_sqs_queue.failed[0]"));
-std::cout << ported.at("aws_sqs_queue.failed").has("count") << '\n';
+std::cout << ported.blocks("moved").size() << '\n';
 }
 }

@@ -28,7 +28,7 @@ int main() {
   root.add(settings(), Provider("aws").set("region", "us-east-1"), west, primary, replica);
   root.add(Output("vpc_ids").value(List{primary.attr("vpc_id"), replica.attr("vpc_id")}));
   root.save("main.tf");
-if (std::getenv("BLOCK_3")) {
+if (std::getenv("BLOCK_37")) {
 Document backup;
 backup.add(Terraform().required_provider("aws", {.source = "hashicorp/aws", .configuration_aliases = {"aws.copy"}}));
 backup.add(Resource("aws_s3_bucket", "copy").provider(ProviderReference("aws", "copy")));

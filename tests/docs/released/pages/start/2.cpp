@@ -15,7 +15,7 @@ int main() {
   Document doc;
   doc.add(big, web);
   std::cout << to_hcl(doc);
-if (std::getenv("BLOCK_3")) {
+if (std::getenv("BLOCK_7")) {
 std::cout << to_native("echo ${HOME}") << '\n';
 std::cout << to_native(tmpl("https://{}", web.attr("public_ip"))) << '\n';
 }

@@ -1,0 +1,3 @@
+domain: dev.example.com
+services:
+  batch: null

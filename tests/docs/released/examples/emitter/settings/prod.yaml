@@ -1,0 +1,4 @@
+services:
+  web:
+    replicas: 3
+    alarm: {}
