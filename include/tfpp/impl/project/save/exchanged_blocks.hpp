@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/access.hpp>
 #include <tfpp/edit.hpp>
-#include <tfpp/impl/check/module/value_references.hpp>
-#include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 #include <tfpp/impl/project/save/folder_preview.hpp>
 #include <tfpp/write_hcl.hpp>
 
@@ -120,15 +119,7 @@ class ExchangedBlocks {
       erase_where(users, [](const BlockView& block) {
         return block.row() == grammar::moved_block || block.row() == grammar::removed_block;
       });
-      visit_values(users, [&](const ValuePosition& position) {
-        with_syntax_of(position.value, position.is_key, [&](const SyntaxTree& tree) {
-          for_each_reference(tree, {},
-                             [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
-                               const ReferenceSteps steps(node);
-                               out.insert(joined({steps[0], ".", steps[1]}));
-                             });
-        });
-      });
+      for (const BlockReference& reference : users.references()) out.insert(reference.to);
     }
     return out;
   }

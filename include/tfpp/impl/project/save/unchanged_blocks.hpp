@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/view/references.hpp>
 #include <tfpp/document.hpp>
-#include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/files/rewrite/same_spelling.hpp>
 #include <tfpp/impl/project/refactor/inventory.hpp>
 
@@ -140,58 +140,63 @@ class UnchangedBlocks {
 
   /// Compares a block or a local value, and reaches what it reads.
   bool has_changed(const std::string& address) {
-    const AddressKind kind = root_kind(std::string_view(address).substr(0, address.find('.')));
+    const AddressKind kind = root_kind(first_name(address));
     if (kind == AddressKind::local) {
-      const ValueReader old = local_in(before_, old_locals_, address);
-      const ValueReader now = local_in(after_, new_locals_, address);
-      if (!old.exists() || !now.exists()) return old.exists() != now.exists();
-      return !spells_same(node_of(old), node_of(now)) || reads_changed_file(address, now);
+      const Local& old = local_in(olds_, old_locals_, address);
+      const Local& now = local_in(news_, new_locals_, address);
+      if (!old.value.exists() || !now.value.exists())
+        return old.value.exists() != now.value.exists();
+      for (const std::string& read : now.reads) add_reader(read, address);
+      return !spells_same(node_of(old.value), node_of(now.value)) ||
+             may_read_changed_file(now.value);
     }
     const BlockView old = before_.find(address);
     const BlockView now = after_.find(address);
     if (!old || !now) return old || now;
     if (!spells_same_item(node_of(old), node_of(now))) return true;
     if (kind == AddressKind::variable) return outside_.has_other_files;
+    for (const BlockReference& read : references_from(now)) add_reader(read.to, address);
     return ((kind == AddressKind::module || kind == AddressKind::data) && has_outside_changes()) ||
-           reads_changed_file(address, now);
+           may_read_changed_file(now);
   }
 
-  using Locals = std::map<std::string, ValueReader>;
+  void add_reader(const std::string& address, const std::string& reader) {
+    reach(address);
+    readers_[address].push_back(reader);
+  }
 
-  static ValueReader local_in(const Document& module, Locals& known, const std::string& address) {
-    if (known.empty())
-      for (const ArgumentView& local : module.locals())
-        known.emplace(joined({"local.", local.name}), local.value);
-    const auto found = known.find(address);
-    return found == known.end() ? ValueReader() : found->second;
+  static std::vector<BlockReference> references_from(const BlockView& block) {
+    std::vector<BlockReference> out;
+    append_references(out, block);
+    return out;
+  }
+
+  struct Local {
+    ValueReader value{};
+    std::vector<std::string> reads{};
+  };
+  using Locals = std::map<std::string, Local>;
+
+  static const Local& local_in(const std::vector<BlockView>& blocks, Locals& known,
+                               const std::string& address) {
+    if (!known.empty()) return known[address];
+    for (const BlockView& block : blocks) {
+      if (block.row() != grammar::locals_block) continue;
+      for (const ArgumentView& local : block.arguments())
+        known[joined({"local.", local.name})].value = local.value;
+      for (BlockReference& read : references_from(block))
+        known[joined({"local.", first_name(read.path)})].reads.push_back(std::move(read.to));
+    }
+    return known[address];
   }
 
   [[nodiscard]] bool has_outside_changes() const noexcept {
     return outside_.has_other_files || outside_.has_other_roots;
   }
 
-  /// Also reaches what the block refers to.
-  bool reads_changed_file(const std::string& reader, const BlockView& block) {
-    bool reads = false;
-    for (const ArgumentView& argument : block.arguments())
-      reads = reads_changed_file(reader, argument.value) || reads;
-    for (const BlockView& nested : block.blocks())
-      reads = reads_changed_file(reader, nested) || reads;
-    return reads;
-  }
-
-  bool reads_changed_file(const std::string& reader, const ValueReader& value) {
-    for_each_reference_in(value, [&](const SyntaxNode& reference, const ValueReader&) {
-      const ReferenceSteps steps(reference);
-      const std::size_t first = steps[0] == "resource" && steps.size() > 2 ? 1 : 0;
-      if (steps.size() < 2) return;
-      std::string address = joined({steps[first], ".", steps[first + 1]});
-      if (is_resource_mode(root_kind(steps[0])) && first == 0) (address += '.') += steps[2];
-      reach(address);
-      readers_[address].push_back(reader);
-    });
-    // The name of each function that reads a file has this word.
-    return has_outside_changes() && node_of(value).may_hold_text("file");
+  /// The name of each function that reads a file has the word `file`.
+  [[nodiscard]] bool may_read_changed_file(const auto& block_or_value) const {
+    return has_outside_changes() && node_of(block_or_value).may_hold_text("file");
   }
 
   const Document& before_;
