@@ -23,7 +23,7 @@ std::string printed_by(const F& run) {
   static_cast<void>(std::fflush(stderr));
   dup2(original, STDERR_FILENO);
   close(original);
-  std::array<char, 512> text{};
+  std::array<char, 4096> text{};
   const bool is_at_start = std::fseek(file, 0, SEEK_SET) == 0;
   std::string out(text.data(), std::fread(text.data(), 1, text.size(), file));
   return std::fclose(file) == 0 && is_at_start ? out : "";

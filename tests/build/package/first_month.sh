@@ -47,7 +47,7 @@ passes_tests() { [[ $(ctest --test-dir build --output-on-failure | tee -a /dev/s
 edit() { sed -i "$1" settings.json && build/generate --accept-moves && commit "$1"; }
 # advised WORDS: runs the command that the last refusal has printed after "WORDS, run", on that line or the next.
 advised() { bash -ec "$(sed -n "s/^$1, run //p; /^$1, run:\$/{n;p}" "$work/log" | grep . || echo false)"; }
-accept_all() { advised 'To accept all that is listed here'; }
+accept_all() { advised 'If they were renamed' || advised 'To accept these losses'; }
 # Follows the steps that the generator prints for a conflict. They must stage all generated files.
 finish_merge() {
   local steps step

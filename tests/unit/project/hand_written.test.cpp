@@ -193,8 +193,9 @@ BOOST_AUTO_TEST_CASE(a_root_that_calls_a_generated_module_is_covered) {
   BOOST_TEST(
       creates(plan_offline(version("resource t_db a {}")).at("prod"), "module.m.module.m.t_db.a"));
   BOOST_TEST(repo.doubts_of(version("resource t_db a {}")) == "");
-  BOOST_TEST(rejects([&] { return version("resource t_db b {}").save(repo.out, strict()); },
-                     {"prod:module.m.module.m.t_db.a: ", R"(add Moved("t_db.a", "t_db.b") to m)"}));
+  BOOST_TEST(
+      rejects([&] { return version("resource t_db b {}").save(repo.out); },
+              {"prod:module.m.module.m.t_db.a -> ", R"(add Moved("t_db.a", "t_db.b") to m)"}));
   BOOST_TEST(
       repo.doubts_of(version("resource t_db b {}\nmoved {\nfrom = t_db.a\nto = t_db.b\n}")) == "");
 }
@@ -343,8 +344,8 @@ BOOST_AUTO_TEST_CASE(a_deployed_module_is_protected_in_every_project) {
                          Root("staging").file("main.tf", hcl(call_of("../prod"))));
   };
   version("resource t_db a {}").save(repo.out, strict());
-  BOOST_TEST(rejects([&] { return version("resource t_db b {}").save(repo.out, strict()); },
-                     {"prod:t_db.a: ", R"(add Moved("t_db.a", "t_db.b") to prod)"}));
+  BOOST_TEST(rejects([&] { return version("resource t_db b {}").save(repo.out); },
+                     {"prod:t_db.a -> ", R"(add Moved("t_db.a", "t_db.b") to prod)"}));
   BOOST_TEST(
       repo.doubts_of(version("resource t_db b {}\nmoved {\nfrom = t_db.a\nto = t_db.b\n}")) == "");
 }
@@ -477,7 +478,7 @@ BOOST_AUTO_TEST_CASE(a_module_that_only_another_tool_calls_is_protected) {
     return Project().laid_over(repo.out).add(LocalModule("app").file("main.tf", hcl(text)));
   };
   with("resource t_a old {}").save(repo.out, strict());
-  BOOST_TEST(rejects([&] { with("resource t_a new {}").save(repo.out, strict()); }, {"t_a.old"}));
+  BOOST_TEST(rejects([&] { with("resource t_a new {}").save(repo.out); }, {"t_a.old"}));
   BOOST_TEST(
       repo.doubts_of(with("resource t_a new {}\nmoved {\nfrom = t_a.old\nto = t_a.new\n}")) == "");
 }

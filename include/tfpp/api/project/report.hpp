@@ -30,15 +30,15 @@ struct ProjectOptions {
   bool overwrite_edits = false;
   /// Writes a source map next to each document; see <tfpp/source_map.hpp>.
   bool source_map = false;
-  /// Says how long the accepted moves stay in each root's `moved.tf.json`.
+  /// Says how long the accepted moves stay in the `moved.tf.json` of a root or module.
   MoveHistory moves{};
   /// Patterns for the old addresses whose proposed moves are recorded: `aws_sqs_queue.old` in any
   /// root, or `dev:aws_sqs_queue.old` in one. The new address takes over the object's data and
   /// secrets.
   std::vector<std::string> accepted_moves{};
   /// Patterns for the objects that may be destroyed, such as `dev:module.tenant` or `*`. An entry
-  /// may also name a root or a file. An object for which a move is proposed needs its exact
-  /// address.
+  /// may also name a root or a file. An object that looks renamed usually needs its exact
+  /// address; see docs/refactoring.md.
   std::vector<std::string> accepted_losses{};
   /// Updates each existing file as `rewrite` does, so that only the lines of a change differ. A
   /// change of layout by hand is then no edit. New files are written as `write` says.
@@ -55,15 +55,15 @@ struct SaveReport {
   std::vector<std::string> removed{};
   /// The files among `written` and `removed` that someone else wrote or changed.
   std::vector<std::string> edited{};
-  /// For each root that has any: the new moves, the refused ones, and the objects that would be
-  /// destroyed. A recorded move that Terraform no longer accepts is listed as refused.
+  /// For each root or module that has any: the new moves, the refused ones, and the objects that
+  /// would be destroyed. A recorded move that Terraform no longer accepts is listed as refused.
   std::map<std::string, MoveSuggestions> moves{};
   /// For a dry run, how each file would change.
   std::string diff{};
   /// The states that `copy` left out, by the paths of their sources.
   std::vector<std::string> skipped{};
-  /// The roots that may share a state, the hand-written ones that cannot be read or may lose
-  /// objects, and the objects that move while their arguments change.
+  /// The roots that may share a state, the hand-written ones that cannot be read, and the objects
+  /// that move while their arguments change.
   std::vector<std::string> warnings{};
   /// For a dry run: a line for each move, loss or deletion that would stop the save.
   std::vector<std::string> unaccepted{};

@@ -238,7 +238,32 @@ class Assembly {
     documents_.emplace(path, std::move(document));
   }
 
-  /// Adds a recorded move to a root. A converted root may have a `moved.tf.json` of its own.
+  /// Returns the folders in which a save records moves: the roots, and the modules whose
+  /// configuration the program generates and does not copy.
+  /// @pre The project is laid over a folder.
+  [[nodiscard]] std::set<std::string> folders_for_moves() const {
+    std::set<std::string> out;
+    const auto add = [&](const std::string& path) {
+      if (FileName(path).is_configuration() && has_module(folder_of(path)))
+        out.insert(folder_of(path));
+    };
+    for (const auto& [path, document] : documents_) add(path);
+    for (const auto& [path, content] : files_) add(path);
+    for (const std::string& path : hand_written_->generated())
+      if (path.ends_with(moved_file)) add(path);
+    for (const auto& [path, content] : files_)
+      if (FileName(path).is_configuration() &&
+          (!content.source.empty() || path.ends_with(moved_file)))
+        out.erase(folder_of(path));
+    std::erase_if(out, [&](const std::string& folder) {
+      const std::string path = path_in(folder, moved_file);
+      return hand_written_->reader().text(path) && !hand_written_->is_generated(path);
+    });
+    out.insert(order_.begin(), order_.end());
+    return out;
+  }
+
+  /// Adds a recorded move to its folder. A converted one may have a `moved.tf.json` of its own.
   void add_move(const RecordedMove& move) {
     const std::string path = path_in(move.root, moved_file);
     if (!documents_.contains(path)) claim(path);

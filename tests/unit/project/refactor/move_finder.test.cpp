@@ -67,7 +67,7 @@ struct History {
   std::string save(const Files& files) const {
     Root root("app");
     for (const auto& [path, text] : files) root.file(path, text);
-    SaveReport report = Project().add(root).save(out.path(), tfpp_test::accepting_all());
+    SaveReport report = tfpp_test::save_with_answers(Project().add(root), out.path());
     BOOST_TEST(Project().add(root).is_current(out.path(), tfpp_test::accepting_all()));
     return brief(report.moves["app"].text());
   }

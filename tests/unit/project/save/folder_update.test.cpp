@@ -13,6 +13,7 @@
 
 #include <cerrno>
 #include <csignal>
+#include <regex>
 #include <string>
 #include <thread>
 #include <vector>
@@ -27,11 +28,20 @@ namespace folder_update_tests {
 
 using namespace tfpp;
 using tfpp_test::Files;
-using tfpp_test::files_in;
 using tfpp_test::Random;
 using Folder = tfpp_test::ScratchDirectory;
 
 const std::string manifest_name = ".tfpp-manifest.json";
+
+/// Returns the files of a folder. The checksums in a manifest say which save changed a file last,
+/// so they are left out.
+Files files_in(const std::filesystem::path& folder) {
+  Files out = tfpp_test::files_in(folder);
+  static const std::regex checksum(R"(,\s*"saved with \w*")");
+  if (const auto manifest = out.find(manifest_name); manifest != out.end())
+    manifest->second = std::regex_replace(manifest->second, checksum, "");
+  return out;
+}
 
 /// Names are drawn from few, so that projects overlap. `x` is a file in some and a directory in
 /// others.

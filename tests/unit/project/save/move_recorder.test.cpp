@@ -20,7 +20,12 @@ using tfpp_test::says;
 using Folder = tfpp_test::ScratchDirectory;
 
 SaveReport save(const Root& root, const Folder& out) {
-  return Project().add(root).save(out.path(), tfpp_test::accepting_all());
+  return tfpp_test::save_with_answers(Project().add(root), out.path());
+}
+
+/// Returns the question that no pattern answers.
+std::string refusal_of(const Root& root, const Folder& out) {
+  return Project().add(root).is_current(out.path(), tfpp_test::accepting_all()).message();
 }
 
 Root root_with(const std::string& path, const std::string& name) {
@@ -197,8 +202,8 @@ BOOST_AUTO_TEST_CASE(a_deleted_generated_file_hides_no_rename) {
   const Folder deleted;
   save(root_with("a", "x"), deleted);
   std::filesystem::remove(deleted.path() / "a/main.tf.json");
-  BOOST_TEST(tfpp_test::rejects([&] { return save(root_with("a", "y"), deleted); },
-                                {R"(Moved("terraform_data.x", "terraform_data.y"))"}));
+  BOOST_TEST(says(refusal_of(root_with("a", "y"), deleted),
+                  {"needs your answer", R"(Moved("terraform_data.x", "terraform_data.y"))"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_version_with_errors_hides_no_rename) {
@@ -206,7 +211,7 @@ BOOST_AUTO_TEST_CASE(a_version_with_errors_hides_no_rename) {
   save(root_with("a", "x"), out);
   save(Root("a").file("main.tf", "resource {"), out);
   BOOST_TEST(
-      tfpp_test::rejects([&] { return save(root_with("a", "y"), out); }, {"a:terraform_data.x"}));
+      says(refusal_of(root_with("a", "y"), out), {"needs your answer", "a:terraform_data.x"}));
 }
 
 BOOST_AUTO_TEST_CASE(harmless_edits_by_hand_are_not_reported) {
@@ -283,10 +288,8 @@ BOOST_AUTO_TEST_CASE(a_move_to_the_address_of_a_deleted_object_is_reported_until
     const Folder out;
     save(root_with("a", "x").add(Resource("terraform_data", "y")), out);
     save(root_with("a", "x"), out);
-    const SaveReport report =
-        Project()
-            .add(root_with("a", "y"))
-            .save(out.path(), tfpp_test::accepting_all({.moves = MoveHistory{2, oldest}}));
+    const SaveReport report = tfpp_test::save_with_answers(
+        Project().add(root_with("a", "y")), out.path(), {.moves = MoveHistory{2, oldest}});
     BOOST_TEST(report.moves.at("a").moves.size() == 1U);
     BOOST_TEST(report.moves.at("a").unknown.size() == (oldest == 0 ? 1U : 0U), report);
   }
@@ -425,8 +428,8 @@ BOOST_AUTO_TEST_CASE(a_save_says_that_errors_keep_it_from_recording_moves) {
   BOOST_TEST(save(root_with("a", "x"), out).moves["a"].unknown.empty());
   BOOST_TEST(says(save(root_with("a", "y"), out).text(), {"records no moves"}));
   std::filesystem::remove(out.path() / "a/terraform.tfvars");
-  BOOST_TEST(says(save(root_with("a", "y"), out).text(),
-                  {"terraform_data.x", "outside a save that compared it"}));
+  BOOST_TEST(
+      says(save(root_with("a", "y"), out).text(), {"terraform_data.x", "no longer declared"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_failed_verdict_has_the_report) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 // What a save asks, and which answers it takes.
 #include "support/folder_contents.hpp"
+#include "support/saved_project.hpp"
+#include "support/standard_error.hpp"
 #include "support/written.hpp"
 #include <tfpp/compare.hpp>
 #include <tfpp/project.hpp>
@@ -11,15 +13,16 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <initializer_list>
 #include <map>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace question_tests {
 
 using namespace tfpp;
+using tfpp_test::answer_to;
 using tfpp_test::says;
 using Texts = std::vector<std::string>;
 
@@ -49,62 +52,12 @@ Project services(const Texts& names) {
   return project;
 }
 
-/// Returns the strings of a list in a line of C++.
-Texts entries_in(const std::string& line, const std::string& list) {
-  Texts out;
-  std::size_t at = line.find(list + " = {");
-  if (at == std::string::npos) return out;
-  for (at = line.find('{', at) + 1;; at += 2) {
-    const bool is_raw = line[at] == 'R';
-    const std::size_t start = at + (is_raw ? 3 : 1);
-    const std::size_t end = line.find(is_raw ? ")\"" : "\"", start);
-    out.push_back(line.substr(start, end - start));
-    at = end + (is_raw ? 2 : 1);
-    if (line[at] == '}') return out;
-  }
-}
-
-/// Returns the options in the last line of a question.
-ProjectOptions answer_to(const std::string& question) {
-  const std::string line = question.substr(question.rfind('\n'));
-  return {.accepted_moves = entries_in(line, ".accepted_moves"),
-          .accepted_losses = entries_in(line, ".accepted_losses")};
-}
-
-struct Folder {
-  /// Returns the question, or nothing if the save succeeds.
-  [[nodiscard]] std::string asked(const Project& project,
-                                  const ProjectOptions& options = {}) const {
-    const tfpp_test::Files before = tfpp_test::files_in(top.path());
-    try {
-      project.save(top.path(), options);
-      return {};
-    } catch (const Error& error) {
-      BOOST_TEST((tfpp_test::files_in(top.path()) == before));
-      BOOST_TEST(says(project.is_current(top.path(), options).message(), {"cannot be saved"}));
-      return error.what();
-    }
-  }
-  void save(const Project& project, const ProjectOptions& options = {}) const {
-    BOOST_TEST(asked(project, options) == "");
-  }
-  /// Expects a question with these parts, and that its last line answers it.
-  void settle(const Project& project, std::initializer_list<std::string_view> parts) const {
-    const std::string question = asked(project);
-    BOOST_TEST_REQUIRE(says(question, parts));
-    save(project, answer_to(question));
-    save(project);
-  }
-  [[nodiscard]] std::string moves() const {
-    return tfpp_test::files_in(top.path())["prod/moved.tf.json"];
-  }
+struct Folder : tfpp_test::SavedProject {
   [[nodiscard]] int run(const Project& project, std::vector<const char*> arguments) const {
     arguments.insert(arguments.begin(), "generate");
     return save_as_command(Project(project).laid_over(top.path()), {},
                            static_cast<int>(arguments.size()), arguments.data());
   }
-
-  tfpp_test::ScratchDirectory top{};
 };
 
 BOOST_FIXTURE_TEST_SUITE(question, Folder)
@@ -123,11 +76,11 @@ BOOST_AUTO_TEST_CASE(additions_changed_arguments_and_module_versions_need_no_ans
   };
   const Variable keys("keys");
   save(prod(database("db"), keys, call("git::https://example.com/m.git?ref=v1", 1)));
-  save(prod(database("db", 2), database("more"), keys,
+  save(prod(database("db", 2), database("more", 3), keys,
             call("git::https://example.com/m.git?ref=v2", 2)));
-  save(prod(database("db", 2).count(1), database("more"), keys,
+  save(prod(database("db", 2).count(1), database("more", 3), keys,
             call("git::https://example.com/m.git?ref=v2", 2)));
-  BOOST_TEST(says(asked(prod(database("db", 2).count(1), database("more"), keys,
+  BOOST_TEST(says(asked(prod(database("db", 2).count(1), database("more", 3), keys,
                              call("git::https://example.com/other.git", 2))),
                   {"prod:module.m"}));
 }
@@ -163,7 +116,7 @@ BOOST_AUTO_TEST_CASE(a_changed_trigger_asks) {
 BOOST_AUTO_TEST_CASE(only_its_exact_address_gives_up_an_object_that_has_a_move) {
   save(passwords({"leaver", "stayer"}));
   const Project next = passwords({"joiner", "stayer"});
-  for (const char* pattern : {"*", "prod", "random_password", "random_password.user", "*[*]"})
+  for (const char* pattern : {"*", "prod", "random_password", "*[*]"})
     BOOST_TEST(says(asked(next, {.accepted_losses = {pattern}}), {"seem to be renamed"}), pattern);
   save(next, {.accepted_moves = {"*"}, .accepted_losses = {R"(random_password.user["leaver"])"}});
   BOOST_TEST(moves() == "");
@@ -383,6 +336,166 @@ BOOST_AUTO_TEST_CASE(a_save_that_compares_only_changes_records_what_a_first_save
   const Folder fresh;
   fresh.save(last);
   BOOST_TEST(digests_in(*this) == digests_in(fresh));
+}
+
+BOOST_AUTO_TEST_CASE(a_move_has_one_answer_for_a_rename_and_one_for_different_objects) {
+  Texts many;
+  for (int i = 0; i < 40; ++i) many.push_back("k" + std::to_string(i));
+  const auto named = [&](const char* name) { return prod(database(name).for_each(many)); };
+  save(named("old"));
+  const std::string question = asked(named("new"));
+  BOOST_TEST(
+      says(question, {"\nIf they are different objects, add", "\nIf they were renamed, add"}));
+  BOOST_TEST(!says(question, {"accept all"}));
+  save(named("new"), tfpp_test::answer_for_different_objects(question));
+  BOOST_TEST(moves() == "");
+}
+
+BOOST_AUTO_TEST_CASE(a_question_on_the_command_line_has_no_cpp) {
+  const auto job = [](const char* name, int version) {
+    return Resource("terraform_data", name).set("triggers_replace", version);
+  };
+  const auto more = Document().add(Output("more").value(1));
+  save(Project().add(
+      Root("prod").add(database("db"), job("a", 1), Resource("t_queue", "q")).file("more.tf", more),
+      Root("dev").add(more)));
+  const Project next = Project().add(Root("prod").add(database("orders"), job("b", 2)),
+                                     Root("dev").add(more, Resource("t_queue", "q")));
+  const std::string question = tfpp_test::printed_by([&] { BOOST_TEST(run(next, {}) == 1); });
+  BOOST_TEST(
+      says(question, {"t_db.db -> t_db.orders", "renamed to terraform_data.b", "a removed block",
+                      "prod/more.tf", "If they were renamed, run:\n  generate --accept-moves"}));
+  for (const char* cpp : {"Moved(", "Removed(", "hand_back", ".accepted_"}) {
+    BOOST_TEST(!says(question, {cpp}), question);
+    BOOST_TEST(says(asked(next), {cpp}));
+  }
+}
+
+BOOST_AUTO_TEST_CASE(an_object_that_moves_to_an_optional_instance_is_listed_once_and_moved) {
+  const LocalModule module = LocalModule("db").add(database("db"));
+  const Variable on = Variable("on").default_(true);
+  const Variable names = Variable("names").default_(List{"a"});
+  const Expr optional = expr("var.on ? 1 : 0");
+  const Module call = Module("db").source("../db");
+  const std::vector<std::pair<Project, Project>> changes{
+      {prod(on, call).add(module), prod(on, Module(call).count(optional)).add(module)},
+      {prod(on, database("db")), prod(on, database("orders").count(optional))},
+      {prod(names, database("a")), prod(names, database("all").for_each(fn::toset(names)))}};
+  for (const auto& [before, after] : changes) {
+    const Folder own;
+    own.save(before);
+    const std::string question = own.asked(after);
+    BOOST_TEST(says(question, {" -> ", "; but other values of the variables"}));
+    BOOST_TEST(!says(question, {"would destroy"}), question);
+    // Whoever accepts all moves has not seen the doubt.
+    BOOST_TEST(own.asked(after, {.accepted_moves = {"*"}}) != "");
+    own.save(after, answer_to(question));
+    BOOST_TEST(says(own.moves(), {"moved"}), question);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(an_address_in_both_answers_is_refused) {
+  save(prod(database("db")));
+  const ProjectOptions both{.accepted_moves = {"t_db.db"}, .accepted_losses = {"prod:t_db.db"}};
+  BOOST_TEST(tfpp_test::rejects([&] { prod(database("orders")).save(top.path(), both); },
+                                {"prod:t_db.db", "both"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_module_call_gains_and_loses_a_count_of_one_without_an_answer) {
+  const LocalModule twins = LocalModule("w").add(database("a"), database("b"));
+  for (const Module& call : {Module("w").source("../w"), Module("w").source("a/b/aws")}) {
+    const Folder own;
+    own.save(prod(Module(call).count(1)).add(twins));
+    own.save(prod(call).add(twins));
+    BOOST_TEST(says(own.moves(), {R"("from": "module.w[0]")", R"("to": "module.w")"}));
+    own.save(prod(Module(call).count(1)).add(twins));
+    BOOST_TEST(says(own.moves(), {R"("from": "module.w")", R"("to": "module.w[0]")"}));
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_written_move_into_a_remote_module_is_only_noted) {
+  const Module call = Module("logs").source("acme/bucket/aws").version("4.1.0");
+  const Moved moved("t_db.logs", "module.logs.t_db.this[0]");
+  save(prod(database("logs")));
+  BOOST_TEST(says(prod(call, moved).save(top.path()).text(), {"t_db.logs cannot be compared"}));
+  BOOST_TEST(says(asked(prod(call)), {"prod:t_db.logs: its moved block"}));
+  const Folder optional;
+  optional.save(prod(Variable("n"), database("logs")));
+  BOOST_TEST(optional.asked(prod(Variable("n"), Module(call).count(var("n")),
+                                 Moved("t_db.logs", "module.logs[0].t_db.this"))) != "");
+}
+
+BOOST_AUTO_TEST_CASE(numbered_blocks_that_shift_are_asked_about_and_shared_values_are_not) {
+  const auto numbered = [](const Texts& names) {
+    Document all;
+    for (std::size_t i = 0; i < names.size(); ++i)
+      all.add(Resource("t_file", "f_" + std::to_string(i)).set("name", names[i]));
+    return prod(all);
+  };
+  save(numbered({"b", "c"}));
+  settle(numbered({"a", "b", "c"}), {"prod:t_file.f_0: its address now", "prod:t_file.f_1"});
+  const Folder sizes;
+  sizes.save(prod(database("a"), database("b")));
+  const Project grown = prod(database("a", 2), database("b"), database("c"));
+  BOOST_TEST(grown.save(sizes.top.path()).moves.empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_trigger_counts_unless_its_own_changes_are_ignored) {
+  const auto job = [](const char* trigger, const char* ignored) {
+    return prod(database("a"), database("b", 2),
+                Resource("terraform_data", "job")
+                    .set("triggers_replace", expr(trigger))
+                    .lifecycle(Lifecycle().ignore_changes({ignored})));
+  };
+  for (const auto& [before, after] : std::map<std::string, std::string>{
+           {"1", "2"}, {R"(["v1"])", R"(["v2", t_db.a.id])"}, {"t_db.a.id", "t_db.b.id"}}) {
+    const Folder own;
+    own.save(job(before.c_str(), "input"));
+    BOOST_TEST(says(own.asked(job(after.c_str(), "input")), {"prod:terraform_data.job"}));
+    own.save(job(after.c_str(), "triggers_replace"));
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_number_in_a_source_is_a_version_only_if_it_has_a_dot) {
+  const auto from = [](const std::string& rest) {
+    return prod(Module("db").source("git::https://example.com/" + rest));
+  };
+  save(from("m-1.2.git//pg14?ref=v1"));
+  save(from("m-1.10.git//pg14?ref=v2"));
+  settle(from("m-1.10.git//pg15?ref=v2"), {"prod:module.db"});
+}
+
+BOOST_AUTO_TEST_CASE(an_object_that_goes_to_another_root_is_told_how_to_keep_it) {
+  const auto version = [](const Document& first, const Document& second) {
+    return prod(first).add(Root("data").add(Output("o").value(1), second));
+  };
+  const Document db = Document().add(database("db"));
+  save(version(db, {}));
+  BOOST_TEST(says(
+      asked(version({}, db), {.accepted_losses = {"t_db"}}),
+      {"prod:t_db.db: ", "the root module data gains it",
+       R"(Removed("t_db.db").destroy(false) to prod)", "Import to data", "terraform state mv"}));
+  save(version(Document().add(Removed("t_db.db").destroy(false)), db));
+}
+
+BOOST_AUTO_TEST_CASE(a_hand_written_block_that_joins_the_program_under_a_new_name_is_proposed) {
+  top.write({{"prod/hand.tf", "resource t_db db {}\nresource t_queue q {}"}});
+  save(prod());
+  top.write({{"prod/hand.tf", ""}});
+  BOOST_TEST(prod().is_current(top.path()));
+  const std::string question = asked(prod(database("orders")));
+  BOOST_TEST(says(question, {"prod:t_db.db -> t_db.orders"}));
+  BOOST_TEST(!says(question, {"t_queue"}));
+  for (const Project& answered :
+       {prod(database("db")), prod(database("orders"), Moved("t_db.db", "t_db.orders"))})
+    BOOST_TEST(answered.save(top.path(), {.dry_run = true}).unaccepted.empty());
+  ProjectOptions different = tfpp_test::answer_for_different_objects(question);
+  different.dry_run = true;
+  const SaveReport lost = prod(database("orders")).save(top.path(), different);
+  BOOST_TEST((lost.unaccepted.empty() && lost.moves.at("prod").moves.empty()), lost);
+  save(prod(database("orders")), answer_to(question));
+  BOOST_TEST(says(moves(), {"t_db.db", "t_db.orders"}));
+  BOOST_TEST(prod(database("orders")).is_current(top.path()));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

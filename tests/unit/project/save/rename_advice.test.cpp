@@ -157,7 +157,7 @@ BOOST_AUTO_TEST_CASE(a_move_may_lead_to_the_start_of_the_moves_of_a_scope) {
   };
   const Project before = version(certificate("green_old", "web", 1));
   const Resource renamed = certificate("green_new", "web", 2);
-  const char* const line = "in.t_a.green_old -> module.out[0].module.in.t_a.blue_new";
+  const char* const line = "in.t_a.green_old -> module.out.module.in.t_a.blue_new";
   const Folder out;
   before.save(out.path());
   BOOST_TEST(says(refusal(version(renamed), out), {line}));

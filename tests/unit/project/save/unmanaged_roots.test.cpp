@@ -27,14 +27,25 @@ LocalModule module_with(const char* path, const char* name) {
   return LocalModule(path).add(Resource("terraform_data", name));
 }
 
-std::string warnings_of(const Project& project, const Folder& out) {
+/// Returns the warnings of a save, and a line for each object or state that it may lose.
+std::string findings_of(const SaveReport& report) {
   std::string text;
+  for (const std::string& warning : report.warnings) text += warning;
+  for (const auto& [root, found] : report.moves)
+    for (const auto* list : {&found.lost, &found.unknown})
+      for (const MoveWarning& one : *list)
+        text += "root " + root + " may lose " + one.address + ": " + one.reason + '\n';
+  return text;
+}
+
+std::string warnings_of(const Project& project, const Folder& out) {
   // An object that looks renamed needs its exact address.
   const ProjectOptions options{.accepted_losses = {"*", "terraform_data.x",
                                                    "module.m.terraform_data.x",
                                                    "module.m.module.m.terraform_data.x"}};
-  for (const std::string& warning : project.save(out.path() / "in", options).warnings)
-    text += warning;
+  const bool asks = !project.save(out.path() / "in", {.dry_run = true}).unaccepted.empty();
+  const std::string text = findings_of(project.save(out.path() / "in", options));
+  BOOST_TEST((asks || !text.contains("may lose")), text);
   return text;
 }
 
@@ -73,7 +84,7 @@ BOOST_AUTO_TEST_CASE(a_root_is_told_what_a_changed_module_costs_it) {
              Project().add(
                  module_with("m", "y").add(Moved("terraform_data.x", "terraform_data.y"))),
          })
-      BOOST_TEST(warnings_between(own, first, harmless) == "");
+      BOOST_TEST(!says(warnings_between(own, first, harmless), {"root old"}));
   }
 }
 
@@ -111,7 +122,7 @@ BOOST_AUTO_TEST_CASE(a_root_is_told_that_its_generated_backend_changes) {
     return Project().file("old/b.tf", "terraform {\nbackend local { path = \"" + path + "\" }\n}");
   };
   BOOST_TEST(says(warnings_between({{"in/old/main.tf", "resource a_b c {}"}}, at("s"), at("t")),
-                  {"root old may lose its state"}));
+                  {"root old may lose state"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_link_to_a_generated_file_shows_each_version,
@@ -142,7 +153,7 @@ BOOST_AUTO_TEST_CASE(a_root_is_told_that_a_module_drops_its_moved_block) {
       Project().add(LocalModule(module).add(Moved("terraform_data.x", "terraform_data.y")));
   BOOST_TEST(
       says(warnings_between({{"in/old/main.tf", calling("../m")}}, moved, Project().add(module)),
-           {"root old may lose objects that a dropped moved"}));
+           {"root old may lose module.m.terraform_data.x: its moved block"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_root_that_the_project_only_copies_is_compared_too) {
@@ -157,7 +168,7 @@ BOOST_AUTO_TEST_CASE(a_root_that_the_project_only_copies_is_compared_too) {
   };
   save("own", "x");
   BOOST_TEST(save("own", "x").text().starts_with("0 written"));
-  BOOST_TEST(says(save("own", "y").text(), {"root boot may lose module.m.terraform_data.x"}));
+  BOOST_TEST(says(findings_of(save("own", "y")), {"root boot may lose module.m.terraform_data.x"}));
   BOOST_TEST(says(save("../s", "y").text(), {"boot (hand-written) have the same state"}));
 }
 
@@ -252,7 +263,7 @@ BOOST_AUTO_TEST_CASE(a_module_with_a_backend_is_reported_when_it_stops_being_a_r
                                 Project().add(module_with("m", "x"))}) {
     const Folder out;
     first.save(out.path() / "in");
-    BOOST_TEST(says(warnings_of(second, out), {"root m ", "its state"}));
+    BOOST_TEST(says(warnings_of(second, out), {"root m ", "state"}));
     BOOST_TEST(warnings_of(second, out) == "");
   }
   const Folder out;

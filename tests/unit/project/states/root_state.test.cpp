@@ -486,16 +486,17 @@ BOOST_AUTO_TEST_CASE(a_folder_that_was_never_a_root_leaves_no_state_behind) {
 
 BOOST_AUTO_TEST_CASE(a_root_that_is_copied_onto_itself_is_told_what_to_do) {
   const Folder out;
-  out.write({{"a/main.tf", R"(module m { source = "../m" })"}});
+  out.write({{"a/main.tf", R"(module m { source = "../m" })"},
+             {"m/main.tf", "resource terraform_data x { for_each = toset([var.k]) }"}});
   const auto save_with = [&](const char* name, bool copies) {
     Root root("a");
     if (copies) root.copy(".", out.path() / "a");
     return Project()
-        .add(root, LocalModule("m").add(Resource("terraform_data", name).set("input", 1)))
+        .add(root, LocalModule("m").add(Variable("k").default_(name)))
         .save(out.path(), tfpp_test::accepting_all());
   };
   save_with("x", true);
-  BOOST_TEST(save_with("y", true).moves["a"].unknown.empty());
+  BOOST_TEST(save_with("y", true).moves["a"].moves.size() == 1U);
   BOOST_TEST(tfpp_test::rejects([&] { return save_with("y", true); }, {"need no copy"}));
   BOOST_TEST(save_with("z", false).moves["a"].moves.size() == 1U);
 }

@@ -26,6 +26,9 @@ inline bool has_key(const InstanceAddress& address, std::string_view key) {
                      [&](const InstanceAddress::Step& step) { return step.key == key; });
 }
 
+/// Returns whether a key is that of a single block, or of the first instance of `count`.
+inline bool is_first_key(std::string_view key) { return key.empty() || key == "[0]"; }
+
 /// Returns an address without its keys, which may be `unknown_key`.
 inline std::string block_address_of(std::string address) {
   for (std::size_t at = 0; (at = address.find(unknown_key, at)) != std::string::npos;)
@@ -37,6 +40,17 @@ inline std::string block_address_of(std::string address) {
 /// Returns the first `size` steps.
 inline InstanceAddress prefix_of(const InstanceAddress& address, std::size_t size) {
   return {{address.steps.begin(), address.steps.begin() + static_cast<std::ptrdiff_t>(size)}};
+}
+
+/// Returns the steps after the first `size`.
+inline InstanceAddress suffix_of(const InstanceAddress& address, std::size_t size) {
+  return {{address.steps.begin() + static_cast<std::ptrdiff_t>(size), address.steps.end()}};
+}
+
+/// Returns the address that `inner` has in the module instance `module`.
+inline InstanceAddress address_in(InstanceAddress module, const InstanceAddress& inner) {
+  module.steps.insert(module.steps.end(), inner.steps.begin(), inner.steps.end());
+  return module;
 }
 
 inline InstanceAddress with_last_key(InstanceAddress address, std::string_view key) {
@@ -181,10 +195,7 @@ struct MoveStatement {
                                          InstanceAddress out) const {
     std::copy_n(address.steps.begin(), depth, out.steps.begin());
     if (is_whole()) out.steps.back().key = address.steps[old.steps.size() - 1].key;
-    out.steps.insert(out.steps.end(),
-                     address.steps.begin() + static_cast<std::ptrdiff_t>(old.steps.size()),
-                     address.steps.end());
-    return out;
+    return address_in(std::move(out), suffix_of(address, old.steps.size()));
   }
 };
 

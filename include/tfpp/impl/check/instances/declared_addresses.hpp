@@ -54,7 +54,7 @@ struct DeclaredAddresses {
   /// Returns where Terraform moves a resource by itself when `count` is added or removed.
   [[nodiscard]] std::optional<InstanceAddress> implied_move(const InstanceAddress& address) const {
     const std::string& key = address.steps.back().key;
-    if (!key.empty() && key != "[0]") return std::nullopt;
+    if (!is_first_key(key)) return std::nullopt;
     const auto found = is_counted.find(address.without_keys());
     if (found == is_counted.end() || found->second != key.empty()) return std::nullopt;
     return with_last_key(address, key.empty() ? "[0]" : "");

@@ -68,6 +68,10 @@ class BlockContents : private VersionFolders, protected InstanceTree {
     Scope(BlockContents& tree, const Site& at) : InstanceScope(tree, at), contents_(tree) {}
 
     ReferencedValue value_of(const SyntaxNode& reference) override {
+      if (site().owner != nullptr && !site().owner->list.is_known &&
+          reference.text() == root_word(AddressKind::each) &&
+          ReferenceSteps(reference)[1] == "value")
+        return {contents_.any_element(*site().owner), 1};
       if (!is_workspace(reference) || contents_.workspace().empty())
         return InstanceScope::value_of(reference);
       contents_.reads_workspace_ = true;
@@ -102,6 +106,8 @@ class BlockContents : private VersionFolders, protected InstanceTree {
   [[nodiscard]] const RootVersion& version() const noexcept { return version_; }
   /// Returns the workspace that is assumed, or nothing if it may be any.
   [[nodiscard]] virtual std::string_view workspace() const noexcept = 0;
+  /// Returns `each.value` in a block whose instances are unknown.
+  virtual EvaluatedValue any_element(BlockInstances& block) = 0;
   /// Returns whether a description so far has needed that workspace.
   [[nodiscard]] bool reads_workspace() const noexcept { return reads_workspace_; }
 
@@ -430,6 +436,7 @@ class BlockContents : private VersionFolders, protected InstanceTree {
   }
 
   std::optional<Traced> root_value(const Site& site) override {
+    if (version_.is_called) return missing_value(site);
     const auto given = version_.values.find(site.block.label(0));
     if (given == version_.values.end()) return std::nullopt;
     return evaluate(site, given->second);

@@ -40,12 +40,12 @@ struct InventoryItem {
   std::optional<std::string> trigger{};
   /// Whether it is a module call that always gets the same code.
   bool is_pinned = false;
+  bool has_ignore_changes = false;
 
   [[nodiscard]] bool is_object() const { return has_state && !has_key(place, absent_key); }
-  /// A symbol may have any value, and the object that it names may have moved.
+  /// Returns whether the trigger changes, whichever objects it names.
   [[nodiscard]] bool is_replaced_by(const InventoryItem& next) const {
     return trigger && next.trigger &&
-           ValueSymbol::is_in(*trigger) == ValueSymbol::is_in(*next.trigger) &&
            ValueSymbol::without_addresses(*trigger) !=
                ValueSymbol::without_addresses(*next.trigger);
   }
@@ -145,10 +145,6 @@ class Inventory final : private SymbolicContents {
     const auto end = [&](std::string_view name) {
       return InstanceAddress::parse(text_in(block.get(name)));
     };
-    const auto absolute = [&](InstanceAddress address) {
-      address.steps.insert(address.steps.begin(), module.steps.begin(), module.steps.end());
-      return address;
-    };
     if (block.row() == grammar::moved_block) {
       const auto from = end("from");
       const auto to = end("to");
@@ -157,11 +153,11 @@ class Inventory final : private SymbolicContents {
       const bool destroys = block.block("lifecycle").get("destroy").try_as<bool>().value_or(true);
       const auto from = end("from");
       if (!from) return;
-      const InstanceAddress pattern = absolute(with_any_keys(*from));
+      const InstanceAddress pattern = address_in(module, with_any_keys(*from));
       (destroys ? declarations_.removed : declarations_.forgotten).add(pattern);
       if (!destroys) declarations_.forgets.push_back(pattern);
     } else if (block.row() == grammar::import_block) {
-      if (const auto to = end("to")) declarations_.imported.add(absolute(*to));
+      if (const auto to = end("to")) declarations_.imported.add(address_in(module, *to));
     }
   }
 
@@ -219,11 +215,8 @@ class Inventory final : private SymbolicContents {
     if (is_call)
       item.unknowns.push_back(joined(
           {text_in(block.get("version")), is_open() ? item.kind + content_of(block, scope) : ""}));
-    if (block.row() == grammar::resource_block && block.label(0) == data_resource_type &&
-        !block.block("lifecycle").get("ignore_changes").exists()) {
-      const EvaluatedValue trigger = value_of(block.get(replacement_trigger), scope);
-      if (!is_open() || !trigger.is_null()) item.trigger = text_of_value(trigger);
-    }
+    if (block.row() == grammar::resource_block && block.label(0) == data_resource_type)
+      add_trigger(item, block, scope);
     if (is_call || has_key(place, unknown_key)) {
       InstanceAddress pattern = place;
       for (InstanceAddress::Step& step : pattern.steps)
@@ -231,6 +224,16 @@ class Inventory final : private SymbolicContents {
       (is_call ? declarations_.unread : declarations_.unknown).add(pattern);
     }
     return items_.emplace_back(std::move(item));
+  }
+
+  void add_trigger(InventoryItem& item, const BlockView& block, Scope& scope) {
+    const ValueReader ignored = block.block("lifecycle").get("ignore_changes");
+    item.has_ignore_changes = ignored.exists();
+    if (ignored.exists() && !ignored.is_list()) return;
+    for (const ValueReader path : if_literal(ignored))
+      if (first_name(text_in(path)) == replacement_trigger) return;
+    const EvaluatedValue trigger = value_of(block.get(replacement_trigger), scope);
+    if (!is_open() || !trigger.is_null()) item.trigger = text_of_value(trigger);
   }
 
   void note_skipped_files(const ModuleInstance& module, const InstanceAddress& place) {

@@ -21,6 +21,12 @@ namespace tfpp::detail {
 /// Finds the moves between two versions, and reports what they leave unsolved.
 class MoveFinder {
  public:
+  /// Where an old item belongs, if that is known.
+  struct Destination {
+    std::optional<InstanceAddress> address{};
+    /// The evidence, unless the item gets that address without a new move.
+    std::string_view reason{};
+  };
   struct Options {
     /// If false, objects are paired only by their addresses.
     bool by_content = true;
@@ -32,6 +38,8 @@ class MoveFinder {
     std::set<std::string> given_up{};
     /// If set, it says whether the loss of the object at an address is accepted.
     std::function<bool(const std::string&)> may_be_lost{};
+    /// The destinations that the caller has decided, by the index of the old item.
+    std::vector<Destination> decided{};
   };
 
   /// `before` and `after` must outlive this object.
@@ -45,8 +53,14 @@ class MoveFinder {
     task_.implied = options_.implied;
     reasons_.resize(task_.state.size());
     unaided_ = outcome_.emplace(before, after, written_).destinations();
-    route(add_targets());
-    if (options_.by_likeness) route(add_likely_targets());
+    for (std::size_t item = 0; item < options_.decided.size(); ++item) {
+      task_.targets[item] = options_.decided[item].address;
+      reasons_[item] = options_.decided[item].reason;
+    }
+    route(add_targets() || !options_.decided.empty());
+    if (!options_.by_likeness) return;
+    route(add_counted_calls());
+    route(add_likely_targets());
   }
 
   /// Returns the existing statements of the new version, followed by the new ones.
@@ -60,6 +74,9 @@ class MoveFinder {
     return all;
   }
   [[nodiscard]] const MoveOutcome& outcome() const { return outcome_.value(); }
+  [[nodiscard]] Destination destination_of(std::size_t item) const {
+    return {task_.targets[item], reasons_[item]};
+  }
 
   [[nodiscard]] LikelyRenames likely_renames() const {
     return {outcome(), [this](const InventoryItem& item) { return is_given_up(item); },
@@ -138,6 +155,8 @@ class MoveFinder {
       const InstanceAddress& destination = outcome().destinations()[item];
       const bool moves = outcome().needs_move(item) || destination != unaided_[item];
       if (moves && is_given_up(side.items[item])) {
+        // An object that is replaced at its new address need not keep its module from moving.
+        if (outcome().fate_of(item).kind == MoveOutcome::Kind::replaced) continue;
         task_.targets[item] = unaided_[item];
         needs_moves |= destination != unaided_[item];
       } else if (!outcome().needs_move(item)) {
@@ -148,6 +167,28 @@ class MoveFinder {
         task_.targets[item] = after_.items()[side.partners[item]].place;
         reasons_[item] = reasons[static_cast<std::size_t>(outcome().matching().evidence(item))];
         needs_moves = true;
+      }
+    }
+    return needs_moves;
+  }
+
+  /// Follows a module call that gains or loses `count`, as Terraform does for a resource.
+  bool add_counted_calls() {
+    const ObjectMatching& matching = outcome().matching();
+    bool needs_moves = false;
+    for (std::size_t item = 0; item < before_.items().size(); ++item) {
+      if (!matching.before().is_open(item) || is_given_up(before_.items()[item])) continue;
+      InstanceAddress next = outcome().destinations()[item];
+      for (InstanceAddress::Step& step : next.steps) {
+        if (task_.targets[item] || !step.is_module() || !is_first_key(step.key)) continue;
+        const std::string key = std::exchange(step.key, step.key.empty() ? "[0]" : "");
+        const std::size_t heir = matching.after().find(next.text());
+        if (before_.items()[item].has_state && heir != ObjectMatching::none &&
+            matching.after().is_open(heir)) {
+          task_.targets[item] = next;
+          needs_moves = true;
+        }
+        step.key = key;
       }
     }
     return needs_moves;

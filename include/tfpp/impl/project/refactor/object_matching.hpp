@@ -136,7 +136,8 @@ class ObjectMatching {
     return groups;
   }
 
-  /// Returns the old items whose content differs from that of their partners.
+  /// Returns the old items whose content differs from that of their partners. A content identifies
+  /// an object only if no second object has it in either version.
   std::map<std::size_t, Exchange> changes() {
     std::map<std::size_t, Exchange> changed;
     for (Side* side : {&before_, &after_}) side->digests.assign(side->items.size(), {});
@@ -147,23 +148,37 @@ class ObjectMatching {
         changed.try_emplace(item);
     }
     if (changed.empty()) return changed;
-    const auto unsettled = [&](Side& side) {
-      std::unordered_map<std::string, std::size_t> by_digest;
-      for (std::size_t item = 0; item < side.items.size(); ++item) {
-        if (side.is_open(item) || changed.contains(&side == &before_ ? item : side.partners[item]))
-          by_digest.emplace(digest(side, item), item);
-      }
-      return by_digest;
-    };
-    const auto old_items = unsettled(before_);
-    const auto new_items = unsettled(after_);
-    for (auto& [item, exchange] : changed) {
-      if (const auto heir = new_items.find(digest(before_, item)); heir != new_items.end())
-        exchange.heir = heir->second;
-      const auto intruder = old_items.find(digest(after_, before_.partners[item]));
-      if (intruder != old_items.end()) exchange.intruder = intruder->second;
+    std::unordered_map<std::string, Group> by_digest;
+    for (std::size_t item = 0; item < before_.items.size(); ++item)
+      by_digest[digest(before_, item)].before.push_back(item);
+    for (std::size_t item = 0; item < after_.items.size(); ++item)
+      by_digest[digest(after_, item)].after.push_back(item);
+    for (const auto& [content, group] : by_digest) {
+      if (group.before.size() != 1 || group.after.size() != 1) continue;
+      const std::size_t old = group.before[0];
+      const std::size_t now = group.after[0];
+      const std::size_t ousted = after_.partners[now];
+      if (changed.contains(old) && !after_.is_excluded[now]) changed[old].heir = now;
+      if (changed.contains(ousted) && !before_.is_excluded[old]) changed[ousted].intruder = old;
     }
     return changed;
+  }
+
+  /// Returns whether the `triggers_replace` of an old item differs from that of its partner.
+  [[nodiscard]] bool changes_trigger(std::size_t item) const {
+    const InventoryItem& old = before_.items[item];
+    const InventoryItem& now = after_.items[before_.partners[item]];
+    if (!old.trigger || !now.trigger) return false;
+    std::string renamed;
+    bool is_unknown = false;
+    before_.for_each_part(
+        *old.trigger, [&](std::string_view plain) { renamed += plain; },
+        [&](std::size_t used) {
+          is_unknown |= before_.is_excluded[used];
+          if (const std::size_t heir = before_.partners[used]; heir != none)
+            renamed += ValueSymbol::of_object(after_.items[heir].address).as_string();
+        });
+    return is_unknown ? old.is_replaced_by(now) : renamed != *now.trigger;
   }
 
   [[nodiscard]] const Side& before() const noexcept { return before_; }

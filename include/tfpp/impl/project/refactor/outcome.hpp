@@ -72,7 +72,7 @@ class MoveOutcome {
   [[nodiscard]] Fate fate_of(std::size_t item) const {
     const InstanceAddress& address = destinations_[item];
     const std::size_t partner = matching_.before().partners[item];
-    if (partner != ObjectMatching::none && !needs_move(item)) return fate_at_address(item, partner);
+    if (partner != ObjectMatching::none && !needs_move(item)) return fate_at_address(item);
     const DeclaredAddresses& declared = after_.declarations();
     if (declared.forgotten.has_around(address)) return {Kind::forgotten};
     if (declared.removed.has_around(address)) return {Kind::removed, "a removed block names it"};
@@ -87,16 +87,11 @@ class MoveOutcome {
             partner};
   }
 
-  /// Returns whether an object counts as `replaced` only because another has its old arguments, or
-  /// had its new ones. Unless a list has shifted, Terraform sees that as a change of arguments.
-  [[nodiscard]] bool only_swaps_arguments(std::size_t item) const {
-    const InventoryItem& own = before_.items()[item];
-    const auto is_counted = [](const InstanceAddress::Step& step) {
-      return !step.key.empty() && !step.key.starts_with("[\"");
-    };
-    return fate_of(item).kind == Kind::replaced &&
-           std::ranges::none_of(own.place.steps, is_counted) &&
-           !own.is_replaced_by(after_.items()[matching_.before().partners[item]]);
+  /// Returns whether the contents say that an address now belongs to another object.
+  [[nodiscard]] bool passes_on_an_address() const {
+    return std::ranges::any_of(changes_, [](const auto& change) {
+      return (std::min)(change.second.heir, change.second.intruder) != ObjectMatching::none;
+    });
   }
 
   /// Returns whether nothing has changed that decides the unknown objects behind an item.
@@ -152,9 +147,8 @@ class MoveOutcome {
  private:
   static constexpr std::string_view gone_reason = "its address is no longer declared";
 
-  [[nodiscard]] Fate fate_at_address(std::size_t item, std::size_t partner) const {
+  [[nodiscard]] Fate fate_at_address(std::size_t item) const {
     const InventoryItem& old_item = before_.items()[item];
-    const InventoryItem& new_item = after_.items()[partner];
     if (const auto change = changes_.find(item); change != changes_.end()) {
       const auto [heir, intruder] = change->second;
       if (heir != ObjectMatching::none)
@@ -164,7 +158,7 @@ class MoveOutcome {
                                         before_.items()[intruder].address})};
       }
     }
-    if (old_item.is_replaced_by(new_item))
+    if (matching_.changes_trigger(item))
       return {Kind::replaced, "its triggers_replace has changed"};
     if (old_item.place.is_module()) {
       constexpr std::string_view changed =

@@ -46,7 +46,7 @@ class PossibleLosses {
     none,
     unseen,     ///< Nothing visible has changed, but it depends on something that is not.
     forgotten,  ///< A `removed` block takes it out of the state.
-    arguments,  ///< Only its arguments have changed, or the version of a remote module.
+    arguments,  ///< It is, or has moved into, a remote module whose call has changed.
     changed,
     gone,
   };
@@ -248,7 +248,13 @@ class PossibleLosses {
     const Inventory before(before_, &deployments.first);
     const Inventory after(after_, &deployments.second);
     const MoveGraph graph = moves_in(after);
-    std::vector<InstanceAddress> places = graph.apply(before.state());
+    // For each object, the most steps that the target of one of its moves has.
+    std::vector<std::size_t> named(before.items().size());
+    std::vector<InstanceAddress> places = graph.apply(
+        before.state(), MoveGraph::Implied::applied,
+        [&](std::size_t item, std::size_t move, const InstanceAddress&) {
+          named[item] = (std::max)(named[item], graph.statements()[move].to.steps.size());
+        });
     for (std::size_t i = 0; state_ == State::merged && i < places.size(); ++i)
       places[i] = graph.destination_of(before.items()[i].place);
     std::map<InstanceAddress, const InventoryItem*> declared;
@@ -280,7 +286,13 @@ class PossibleLosses {
       Risk risk = is_declared ? Risk::changed : Risk::gone;
       if (after.declarations().forgotten.has_around(places[i])) risk = Risk::forgotten;
       if (const auto heir = declared.find(places[i]); heir != declared.end())
-        risk = risk_between(item, *heir->second);
+        risk = risk_between(item, *heir->second, calls_same_module(item, *heir->second));
+      // Whoever moves an object into a remote module knows what that module declares.
+      for (std::size_t size = 1; size < (std::min)(named[i], places[i].steps.size()); ++size) {
+        const auto call = declared.find(prefix_of(places[i], size));
+        if (call != declared.end() && !is_local_source(call->second->source()))
+          risk = risk_between(item, *call->second, /*is_known_module=*/true);
+      }
       note(item, risk);
     }
     return before.variables();
@@ -305,7 +317,7 @@ class PossibleLosses {
     for (std::size_t i = 0; i < before.items().size(); ++i) {
       const InventoryItem& item = before.items()[i];
       if (item.is_object() && outcome.fate_of(i).kind == MoveOutcome::Kind::replaced)
-        note(item, outcome.only_swaps_arguments(i) ? Risk::arguments : Risk::changed);
+        note(item, Risk::changed);
     }
   }
 
@@ -322,16 +334,13 @@ class PossibleLosses {
 
   /// Returns whether two items call one remote module, in any versions.
   static bool calls_same_module(const InventoryItem& a, const InventoryItem& b) {
-    const auto without_version = [](const InventoryItem& call) {
-      std::string source(call.source().substr(0, call.source().find('?')));
-      std::erase_if(source, [](char c) { return c == '.' || (c >= '0' && c <= '9'); });
-      return source;
-    };
     return b.place.is_module() && !is_local_source(b.source()) &&
-           without_version(a) == without_version(b);
+           without_version(a.source()) == without_version(b.source());
   }
 
-  [[nodiscard]] Risk risk_between(const InventoryItem& item, const InventoryItem& heir) const {
+  /// @param is_known_module Whether `heir` calls a remote module that is meant to keep the object.
+  [[nodiscard]] Risk risk_between(const InventoryItem& item, const InventoryItem& heir,
+                                  bool is_known_module) const {
     std::set<std::string> known;
     for (const std::string& text : item.unknowns) known.insert(with_new_addresses(text));
     // The description of another object changes with each of its arguments.
@@ -343,8 +352,7 @@ class PossibleLosses {
     Risk risk = Risk::none;
     for (const std::string& text : heir.unknowns) {
       if (!known.contains(text))
-        return &text == &heir.unknowns.back() && calls_same_module(item, heir) ? Risk::arguments
-                                                                               : Risk::changed;
+        return &text == &heir.unknowns.back() && is_known_module ? Risk::arguments : Risk::changed;
       if (text.contains(ValueSymbol::unseen) && !item.place.is_module()) risk = Risk::unseen;
     }
     return risk;

@@ -73,6 +73,8 @@ struct RootVersion {
   /// Whether the outputs of a remote module count as unchanged, whatever its version and inputs
   /// are.
   bool ignores_remote_inputs = false;
+  /// Whether this is a module that others call, so that its variables may have any value.
+  bool is_called = false;
   /// If set, it is the index of `directory` for `target`, which inventories then share.
   std::shared_ptr<const CheckedModule> module{};
   /// Versions that read the same directories may share it.

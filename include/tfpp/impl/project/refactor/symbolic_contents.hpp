@@ -6,6 +6,7 @@
 #include <tfpp/impl/language/grammar/built_ins.hpp>
 #include <tfpp/impl/project/refactor/contents.hpp>
 #include <tfpp/impl/project/refactor/data_files.hpp>
+#include <tfpp/impl/project/refactor/key_descriptions.hpp>
 #include <tfpp/impl/project/refactor/path_pattern.hpp>
 #include <tfpp/type.hpp>
 
@@ -64,15 +65,24 @@ class SymbolicContents : protected BlockContents {
     if (!is_open()) return repetition_of(module, block);
     return text_of_value(remembered(instances(module, block), "[keys]", [this, &module, block] {
       Scope scope(*this, module.site(block));
-      const auto map = map_keys_.empty()
-                           ? map_keys_.end()
-                           : map_keys_.find(text_of_value(value_of(block.get("for_each"), scope)));
-      if (map != map_keys_.end()) return ValueSymbol::of_text(map->second);
       const BlockView leader = leader_of(module, block);
+      if (const ValueReader each = block.get("for_each"); each.exists() && !leader) {
+        const EvaluatedValue all = value_of(each, scope);
+        if (!is_recorded() || keys_.has(all)) return ValueSymbol::of_text(keys_.of(all));
+      }
       return ValueSymbol::of_text(leader ? (block.get("count").exists() ? "length " : "keys ") +
                                                keys_of(module, leader)
                                          : repetition_of(module, block));
     }));
+  }
+
+  /// The keys of a block say nothing about its values, which may decide a trigger or the instances
+  /// in a module. A recorded description has the whole `for_each` already.
+  EvaluatedValue any_element(BlockInstances& block) final {
+    if (!is_open() || is_recorded()) return {};
+    return remembered(block, "[value]", [this, &block] {
+      return ValueSymbol::described("one of " + repetition_of(block.module, block.block));
+    });
   }
 
   EvaluatedValue value_of(const ValueReader& value, Scope& scope) override {
@@ -96,8 +106,10 @@ class SymbolicContents : protected BlockContents {
       });
     });
     if (same.is_wholly_known()) return same;
-    return completed(result.ok() ? result.value : EvaluatedValue(),
-                     text_of_value(described(value, symbols)) + files);
+    const EvaluatedValue out = completed(result.ok() ? result.value : EvaluatedValue(),
+                                         text_of_value(described(value, symbols)) + files);
+    if (!is_recorded()) keys_.add_source(out, value, scope.site());
+    return out;
   }
 
  private:
@@ -203,8 +215,7 @@ class SymbolicContents : protected BlockContents {
     const bool has_tag = tag != deployment_->tags.end();
     const EvaluatedValue open =
         ValueSymbol::described(joined({"var.", name, " ", type, has_tag ? tag->second : ""}));
-    if (!has_tag && type.starts_with("map("))
-      map_keys_[text_of_value(open)] = joined({"keys of var.", name});
+    if (!has_tag && type.starts_with("map(")) keys_.add(open, joined({"keys of var.", name}));
     return Traced{open};
   }
 
@@ -220,12 +231,12 @@ class SymbolicContents : protected BlockContents {
     if (!is_open() || changes.empty() || !has_mark(deep_marks_of(given.value), ValueSymbol::mark))
       return BlockContents::accepted(site, std::move(given));
     const TypeConstraint& constraint = site.module->facts.constraint(block);
-    const std::string before = text_of_value(given.value);
     const EvaluatedValue after =
-        completed(constraint.convert(SymbolScope::hidden(given.value)).value, before + changes);
+        completed(constraint.convert(SymbolScope::hidden(given.value)).value,
+                  text_of_value(given.value) + changes);
     // The optional attributes of a map's elements do not change its keys.
-    if (changes == type && changes.starts_with("map(") && map_keys_.contains(before))
-      map_keys_[text_of_value(after)] = map_keys_[before];
+    if (changes == type && changes.starts_with("map(") && keys_.has(given.value))
+      keys_.add(after, keys_.of(given.value));
     return with_flags(after, block);
   }
 
@@ -288,8 +299,11 @@ class SymbolicContents : protected BlockContents {
 
   const Deployment* deployment_;
   std::set<std::string> variables_{};
-  /// By the symbol for an open map: a description of its keys.
-  std::map<std::string, std::string> map_keys_{};
+  KeyDescriptions keys_{[this](const ValueReader& value, const Site& site) {
+                          Scope scope(*this, site);
+                          return value_of(value, scope);
+                        },
+                        [](const EvaluatedValue& value) { return text_of_value(value); }};
   DataFiles files_{version(), [this]() -> const std::set<std::string>& { return offered_paths(); }};
 };
 

@@ -4,7 +4,6 @@
 #include <tfpp/api/project/report.hpp>
 #include <tfpp/impl/project/refactor/move_finder.hpp>
 #include <tfpp/impl/project/save/history.hpp>
-#include <tfpp/impl/project/save/rename_advice.hpp>
 
 #include <optional>
 #include <set>
@@ -31,6 +30,14 @@ inline std::vector<MoveStatement> statements_of(const std::vector<RecordedMove>&
     statements.push_back(MoveStatement::written(*from, *to));
   }
   return statements;
+}
+
+/// Returns those of `moves` that are not among the `others`.
+inline std::vector<MoveStatement> without(std::vector<MoveStatement> moves,
+                                          const std::vector<MoveStatement>& others) {
+  const std::set<MoveStatement> known(others.begin(), others.end());
+  std::erase_if(moves, [&](const MoveStatement& move) { return known.contains(move); });
+  return moves;
 }
 
 /// Returns the statements of a root itself, followed by the recorded ones.
@@ -83,6 +90,11 @@ class AddressFates {
 /// before any state has applied it.
 inline unsigned version_of_new_moves(const ProjectOptions& options) {
   return (std::max)(options.moves.version, options.moves.drop_before);
+}
+
+inline void drop_expired(std::vector<RecordedMove>& moves, const ProjectOptions& options) {
+  std::erase_if(moves,
+                [&](const RecordedMove& move) { return move.version < options.moves.drop_before; });
 }
 
 /// Continues the reason for a loss that a merge has brought.

@@ -6,7 +6,7 @@
 #include <tfpp/impl/check/held_files.hpp>
 #include <tfpp/impl/language/syntax/address/address_pattern.hpp>
 #include <tfpp/impl/project/paths.hpp>
-#include <tfpp/impl/project/save/history.hpp>
+#include <tfpp/impl/project/save/findings.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -32,6 +32,17 @@ class AcceptedEntry {
   [[nodiscard]] const std::string& given() const noexcept { return given_; }
   /// Returns the address that it names, unless it has wildcards or is no address.
   [[nodiscard]] const std::optional<InstanceAddress>& address() const noexcept { return address_; }
+
+  /// Returns it without the root, and an address in its usual spelling.
+  [[nodiscard]] std::string text() const {
+    return address_ ? address_->text() : given_.substr(start_);
+  }
+
+  /// Returns whether it ends with a block's name that selects `address`. A type, a root and `*`
+  /// name no block.
+  [[nodiscard]] bool names_block_of(const InstanceAddress& address) const {
+    return pattern_.parts().size() % 2 == 0 && pattern_.selects(address.text(), "");
+  }
 
   [[nodiscard]] bool applies_to(const std::string& root) const {
     return start_ == 0 || matches_glob(std::string_view(given_).substr(0, start_ - 1), root);
@@ -120,26 +131,30 @@ class AcceptedList {
     }
   }
 
-  /// Returns the addresses without wildcards that apply to a root.
-  [[nodiscard]] std::set<std::string> exact_in(const std::string& root) const {
-    std::set<std::string> out;
-    for (const AcceptedEntry& entry : entries_)
-      if (entry.address() && entry.applies_to(root)) out.insert(entry.address()->text());
-    return out;
+  /// Returns the texts of the entries that apply to a root. An object is named exactly if its
+  /// address is among them.
+  const std::set<std::string>& exact_in(const std::string& root) {
+    const auto [own, is_new] = exact_.try_emplace(root);
+    for (std::size_t i = 0; is_new && i < entries_.size(); ++i)
+      if (entries_[i].applies_to(root)) own->second.insert(entries_[i].text());
+    return own->second;
   }
 
-  /// See `AcceptedEntry::covers`.
-  bool covers(const std::string& root, const std::string& address) {
-    bool is_covered = false;
+  /// Returns the entries that cover an address; see `AcceptedEntry::covers`.
+  std::vector<const AcceptedEntry*> covering(const std::string& root, const std::string& address) {
+    std::vector<const AcceptedEntry*> out;
     const auto consider = [&](const std::vector<std::size_t>& indexes) {
       for (const std::size_t i : indexes)
-        if (entries_[i].covers(root, address)) is_covered = note(i);
+        if (entries_[i].covers(root, address) && note(i)) out.push_back(&entries_[i]);
     };
     consider(others_);
     const std::size_t second_dot = address.find_first_of(".[", address.find('.') + 1);
     for (const std::string& key : {address.substr(0, second_dot), root})
       if (const auto own = by_block_.find(key); own != by_block_.end()) consider(own->second);
-    return is_covered;
+    return out;
+  }
+  bool covers(const std::string& root, const std::string& address) {
+    return !covering(root, address).empty();
   }
 
   bool covers_file(const std::string& path) {
@@ -167,6 +182,7 @@ class AcceptedList {
   std::map<std::string, std::vector<std::size_t>> by_block_{};
   std::vector<std::size_t> others_{};
   std::set<std::size_t> matched_{};
+  ByRoot<std::set<std::string>> exact_{};
 };
 
 /// What the user has accepted.
@@ -180,19 +196,26 @@ struct Answers {
                                [&](const std::string& one) { return moves.covers(root, one); });
   }
 
+  /// Returns whether a move is accepted without a pattern.
+  bool names(const std::string& root, const ProposedMove& move) {
+    const auto is_named = [&](const std::string& one) {
+      return moves.exact_in(root).contains(one);
+    };
+    return is_named(move.from) || std::ranges::all_of(move.objects, is_named);
+  }
+
   bool accepts(const std::string& root, const Loss& loss) {
     const bool is_covered = losses.covers(root, loss.address);
-    if (loss.exact_address.empty()) return is_covered;
-    const auto [exact, is_new] = exact_.try_emplace(root);
-    if (is_new) exact->second = losses.exact_in(root);
-    return exact->second.contains(loss.exact_address);
+    // A pattern for some objects may be older than this change, but `*` means every loss.
+    if (loss.exact_address.empty() ||
+        (!loss.heir_root.empty() && losses.exact_in(root).contains("*")))
+      return is_covered;
+    return losses.covers(root, loss.exact_address) &&
+           losses.exact_in(root).contains(loss.exact_address);
   }
 
   AcceptedList moves;
   AcceptedList losses;
-
- private:
-  ByRoot<std::set<std::string>> exact_{};
 };
 
 }  // namespace tfpp::detail

@@ -6,19 +6,22 @@
 
 #include <algorithm>
 #include <map>
+#include <numeric>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace tfpp::detail {
 
 /// The digests of one version of a root, or of one of its outputs.
 struct RootDigests {
-  /// A `moved` or `removed` block has an entry too, such as `moved.aws_vpc.old`. An output has the
-  /// only entry, with an empty address.
+  /// An output has the only entry, with an empty address.
   std::map<std::string, DigestParts> blocks{};
+  /// Has only the `moved` and `removed` blocks.
+  DeclaredAddresses statements{};
   /// The blocks whose instances a sensitive value can change without a change of their digest.
   std::set<std::string> unrecordable{};
   /// The blocks that depend on a sensitive value. Release 0.4 made their digests in another way.
@@ -29,7 +32,9 @@ struct RootDigests {
   /// Returns whether `block` exists and still has the `recorded` digest.
   [[nodiscard]] bool has(const std::string& block, const BlockDigest& recorded) const {
     const auto found = blocks.find(block);
-    return found != blocks.end() && found->second.combined().digest == recorded.digest;
+    if (found == blocks.end()) return false;
+    const std::string digest = found->second.combined().digest;
+    return digest == recorded.digest || digest.substr(0, digest.find(' ')) == recorded.digest;
   }
 };
 
@@ -58,6 +63,7 @@ class RootDigester {
     std::string addresses{};
     /// What decides the open keys and conditions. It may contain secrets.
     std::set<std::string> unknowns{};
+    std::vector<InstanceDigest> instances{};
   };
   using Descriptions = std::map<std::string, Description>;
 
@@ -89,19 +95,30 @@ class RootDigester {
              (changes_secrets && !other.unrecordable.empty() ? " changed" : "");
     };
     usual_ = described(open_);
-    for (const auto& [block, usual] : usual_) out_.blocks[block].open = usual.digest;
+    for (auto& [block, usual] : usual_)
+      out_.blocks[block] = {.open = usual.digest, .instances = std::move(usual.instances)};
     if (!deciding_.empty()) add_variable_files();
     for (const std::string& file : std::set(remote_files)) {
       remote_file = file;
-      for (const auto& [block, found] : described(open_))
-        if (usual_.contains(block) && found.digest != usual_[block].digest)
-          out_.blocks[block].by_file[file] += fingerprint(found.digest);
+      for (const auto& [block, found] : described(open_)) {
+        if (!usual_.contains(block) || found.digest == usual_[block].digest) continue;
+        out_.blocks[block].by_file[file] += fingerprint(found.digest);
+        add_instances(block, found, file);
+      }
     }
     remote_file.clear();
     changes_secrets = true;
     for (const auto& [block, found] : reads_secret ? described(open_) : Descriptions())
       note_secret(block, found);
     return std::move(out_);
+  }
+
+  /// @param source The file and the variable that give the block this description.
+  void add_instances(const std::string& block, const Description& found, const std::string& source,
+                     bool is_secret = false) {
+    for (const InstanceDigest& one : found.instances)
+      out_.blocks[block].instances.push_back(
+          {one.place, is_secret ? source : one.context + source});
   }
 
   /// Compares a block's usual description with the one that it has with some sensitive value.
@@ -130,19 +147,23 @@ class RootDigester {
     for (const InventoryItem& item : inventory.items()) {
       if (!item.is_object()) continue;
       Description& block = out[item.place.without_keys().text()];
-      std::string text = block.digest + item.address + item.trigger.value_or("");
+      // The recorded digest of a block with `ignore_changes` has never had its trigger.
+      std::string text = block.digest + item.address;
+      if (!item.has_ignore_changes) text += item.trigger.value_or("");
       for (const std::string& unknown : item.unknowns) text += unknown;
       block.digest = digest_of(std::move(text));
       block.addresses += item.address + std::to_string(item.unknowns.size());
       // The last entry of a remote module has all its inputs, and a password is often among them.
-      block.unknowns.insert(item.unknowns.begin(),
-                            item.unknowns.end() - (item.place.is_module() ? 1 : 0));
+      const auto end = item.unknowns.end() - (item.place.is_module() ? 1 : 0);
+      block.unknowns.insert(item.unknowns.begin(), end);
+      const std::string own =
+          item.place.is_module() ? without_version(item.source()) : item.trigger.value_or("");
+      block.instances.push_back({item.place, std::accumulate(item.unknowns.begin(), end, own)});
+      std::erase(block.instances.back().context, '\r');
     }
-    for (const MoveStatement& move : inventory.declarations().moves)
-      out["moved." + MoveStatement::text_of_end(move.from)].digest =
-          fingerprint(MoveStatement::text_of_end(move.to));
-    for (const InstanceAddress& kept : inventory.declarations().forgets)
-      out["removed." + kept.without_keys().text()].digest = "forgets";
+    const DeclaredAddresses& all = inventory.declarations();
+    if (usual_.empty())
+      out_.statements = {.moves = all.moves, .removed = all.removed, .forgotten = all.forgotten};
     return out;
   }
 
@@ -159,16 +180,17 @@ class RootDigester {
       const std::string name = file.path.substr(file.path.rfind('/') + 1);
       if (FileName(name).is_automatic()) files[name] = values_in(file.document);
     }
-    for (const auto& [block, effect] : effects_of(secret_defaults_))
+    for (const auto& [block, effect] : effects_of(secret_defaults_, ""))
       out_.blocks[block].open = fingerprint(out_.blocks[block].open + effect);
     for (const auto& [file, values] : files)
-      for (const auto& [block, effect] : effects_of(values))
+      for (const auto& [block, effect] : effects_of(values, file))
         out_.blocks[block].by_file[file] = fingerprint(effect);
   }
 
   /// Returns text for each block that `values` change. A deployment may take any other variable
   /// from elsewhere, so each value is tried with all the others open.
-  std::map<std::string, std::string> effects_of(const VariableSources& values) {
+  std::map<std::string, std::string> effects_of(const VariableSources& values,
+                                                const std::string& file) {
     std::map<std::string, std::string> effects;
     for (const auto& [name, value] : values) {
       if (!value.exists() || !deciding_.contains(name)) continue;
@@ -178,8 +200,10 @@ class RootDigester {
       one.values[name] = value;
       Descriptions found = described(one);
       for (const auto& [block, usual] : usual_) {
-        if (found[block].*recordable != usual.*recordable)
+        if (found[block].*recordable != usual.*recordable) {
           effects[block] += joined({name, "=", found[block].*recordable});
+          add_instances(block, found[block], file + name, is_secret);
+        }
         if (is_secret && value.is_null()) out_.with_secrets.insert(block);
         if (is_secret && !value.is_null()) note_secret(block, found[block]);
       }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/project/save/address_fates.hpp>
+#include <tfpp/impl/project/save/merged_instances.hpp>
 #include <tfpp/impl/project/save/project_change.hpp>
 #include <tfpp/impl/project/save/rename_advice.hpp>
 #include <tfpp/impl/project/save/state_succession.hpp>
@@ -27,14 +27,14 @@ class EditRecorder {
   /// The arguments must outlive this object.
   /// @param moves The recorded moves after this save.
   EditRecorder(ProjectChange& change, const SavedFolder& saved,
-               const std::vector<RecordedMove>& moves)
-      : change_(change), saved_(saved), history_(saved.history()) {
-    for (const RecordedMove& move : moves) moved_[move.root].insert(block_address_of(move.from));
+               const std::vector<RecordedMove>& moves, SaveFindings& findings)
+      : change_(change), saved_(saved), history_(saved.history()), findings_(findings) {
+    for (const RecordedMove& move : moves) moves_[move.root].push_back(move);
   }
 
   /// Returns the next `History::blocks`.
-  Recorded<RecordedBlocks> run(const StateSuccession& succession) && {
-    if (keeps_digests()) return {history_.blocks};
+  RecordedBlocks run(const StateSuccession& succession) && {
+    if (keeps_digests()) return history_.blocks;
     ByRoot<SharedDigests> unclaimed = history_.blocks.all();
     for (const auto& [root, state] : change_.after().roots()) {
       const std::string& former = succession.former_path_of(root);
@@ -42,8 +42,8 @@ class EditRecorder {
       unclaimed.erase(former);
     }
     for (const auto& [root, blocks] : unclaimed)
-      if (!blocks->empty() && !out_.record.contains(root)) follow_missing_root(root);
-    return {RecordedBlocks(std::move(out_.record)), std::move(out_.findings)};
+      if (!blocks->empty() && !record_.contains(root)) follow_missing_root(root);
+    return RecordedBlocks(std::move(record_));
   }
 
  private:
@@ -67,8 +67,7 @@ class EditRecorder {
     BlockDigests out;
     for (const auto& [block, parts] : all.blocks) {
       const std::optional<InstanceAddress> address = InstanceAddress::parse(block);
-      if (address && !is_statement(block) &&
-          version.generated_steps(root, *address) == address->steps.size())
+      if (address && version.generated_steps(root, *address) == address->steps.size())
         out.emplace_hint(out.end(), block, parts.combined());
     }
     return out;
@@ -78,23 +77,19 @@ class EditRecorder {
   void follow(const std::string& root, const std::string& former) {
     SharedDigests recorded = entry_of(history_.blocks.all(), former);
     if (recorded == nullptr) recorded = std::make_shared<BlockDigests>();
-    out_.record[root] = recorded;
+    record_[root] = recorded;
     if (const LoadedDirectory& module = change_.after().files().load(root); !module) {
-      if (change_.may_change(root)) out_.record[root] = with_doubts(*recorded, module.partial());
+      if (change_.may_change(root)) record_[root] = with_doubts(*recorded, module.partial());
       return;
     }
     const RootDigests now = change_.after().digests_of(root);
     BlockDigests next = recordable(change_.after(), root, now);
-    for (const auto& [block, parts] : now.blocks) {
-      if (is_statement(block))
-        moved_[root].insert(block_address_of(block.substr(block.find('.') + 1)));
-    }
     if (const std::set<std::string>* const compared = change_.compared_in(root)) {
-      out_.record[root] = updated(recorded, *compared, std::move(next));
+      record_[root] = updated(recorded, *compared, std::move(next));
       return;
     }
     report_edits(root, former, *recorded, now, next);
-    out_.record[root] = std::make_shared<BlockDigests>(std::move(next));
+    record_[root] = std::make_shared<BlockDigests>(std::move(next));
   }
 
   /// Marks the blocks that a version with errors lacks, so that the next save looks for them.
@@ -124,70 +119,44 @@ class EditRecorder {
   void report_edits(const std::string& root, const std::string& former,
                     const BlockDigests& recorded, const RootDigests& now,
                     const BlockDigests& next) {
+    // Whoever edits a hand-written file sees the effect in their own plan.
+    const bool is_foreign = saved_.is_merged_or_edited() || !change_.before().files().load(former);
+    if (!is_foreign && !history_.blocks.has_empty_digest()) return;
     // A change that this save makes is reported by comparing its versions.
-    std::vector<RootDigests> compared;
-    std::vector<MoveWarning> gone;
-    const bool lacks_earlier = !change_.before().files().load(former);
+    std::vector<RootDigests> compared{change_.before().digests_of(former)};
+    for (ProjectVersion& side : change_.sides()) compared.push_back(side.digests_of(former));
+    MergedInstances instances(now, statements_of(moves_[root]));
+    for (const RootDigests& version : compared) instances.add(version);
+    std::vector<Loss> losses;
+    std::vector<std::string> gone;
     for (const auto& [block, digest] : recorded) {
-      // Whoever edits a hand-written file sees the effect in their own plan.
-      if (!digest.digest.empty() && !saved_.has_foreign_files() && !lacks_earlier) continue;
-      if (now.has(block, digest) || is_accounted_for(root, block, now)) continue;
-      if (compared.empty()) compared = earlier_digests(former);
-      const auto has_it = [&, &name = block, &own = digest](const RootDigests& one) {
-        return one.has(name, own);
-      };
-      if (std::ranges::any_of(compared, has_it)) continue;
-      report(root, block, digest, now, gone);
-      if (lacks_earlier && now.blocks.contains(block))
-        out_.findings.losses[root].push_back(
-            {block, "what decides its instances has changed, and the earlier version has errors"});
+      const auto has_it = [&](const RootDigests& one) { return one.has(block, digest); };
+      // Earlier releases recorded their `moved` and `removed` blocks too.
+      if ((!is_foreign && !digest.digest.empty()) || block.starts_with("moved.") ||
+          block.starts_with("removed.") || has_it(now) || std::ranges::any_of(compared, has_it))
+        continue;
+      const bool is_gone = !now.blocks.contains(block);
+      const bool is_kept = instances.keeps(block, digest);
+      if (!is_kept || (!is_gone && is_call(block)))
+        losses.push_back(loss_of(root, block, digest, now, is_kept));
+      if (!is_kept && is_gone) gone.push_back(block);
     }
-    if (gone.empty()) return;
-    const RenameAdvice renames(renames_by_name(gone, recorded, next));
-    for (const MoveWarning& object : gone)
-      out_.findings.losses[root].push_back(renames.loss_of(object));
+    std::vector<std::string> added;
+    for (const auto& [block, digest] : next)
+      if (!gone.empty() && !recorded.contains(block)) added.push_back(block);
+    const RenameAdvice renames(renames_by_name(gone, added));
+    for (const Loss& loss : losses) findings_.losses[root].push_back(renames.advised(loss));
+    if (!saved_.has_foreign_files()) return;
+    if (!vacated_) vacated_ = MergedInstances::vacated_in(change_.after(), history_);
+    for (const Loss& loss :
+         instances.losses_of_new(compared.front(), recorded, change_.after(), root, *vacated_))
+      if (!entry_of(history_.deleted, former).contains(loss.address))
+        findings_.losses[root].push_back(loss);
   }
 
-  std::vector<RootDigests> earlier_digests(const std::string& root) {
-    std::vector<RootDigests> out{change_.before().digests_of(root)};
-    for (ProjectVersion& side : change_.sides()) out.push_back(side.digests_of(root));
-    return out;
-  }
-
-  static bool is_statement(const std::string& block) {
-    return block.starts_with("moved.") || block.starts_with("removed.");
-  }
-
-  /// Pairs the blocks that are `gone` with new ones of their type. Only their names are known.
-  static std::map<std::string, LikelyRename> renames_by_name(const std::vector<MoveWarning>& gone,
-                                                             const BlockDigests& recorded,
-                                                             const BlockDigests& now) {
-    std::vector<std::string> blocks;
-    std::vector<RenameCandidate> all;
-    const auto add = [&](const std::string& block, bool is_added) {
-      const std::size_t name = block.rfind('.') + 1;
-      blocks.push_back(block);
-      all.push_back({is_added, block.substr(0, name), block.substr(name)});
-    };
-    for (const MoveWarning& object : gone) add(object.address, /*is_added=*/false);
-    for (const auto& [block, digest] : now)
-      if (!recorded.contains(block)) add(block, /*is_added=*/true);
-    std::map<std::string, LikelyRename> out;
-    for (const auto& [from, to] : clear_renames(std::move(all), [](std::size_t, WordHashes&) {}))
-      out[blocks[from]] = {blocks[from], blocks[to]};
-    return out;
-  }
-
-  /// Returns whether a block is gone, and a `moved` or `removed` block says what becomes of it.
-  bool is_accounted_for(const std::string& root, const std::string& block, const RootDigests& now) {
-    const std::set<std::string>& starts = moved_[root];
-    return !now.blocks.contains(block) && (starts.contains(block) || has_module_of(starts, block));
-  }
-
-  static bool has_module_of(const std::set<std::string>& modules, const std::string& block) {
-    for (std::size_t end = 0; (end = block.find('.', end + 1)) != std::string::npos;)
-      if (modules.contains(block.substr(0, end))) return true;
-    return false;
+  static bool is_call(const std::string& block) {
+    const std::optional<InstanceAddress> address = InstanceAddress::parse(block);
+    return address && address->is_module();
   }
 
   /// Returns a variable file of a digest that this checkout lacks, or nothing.
@@ -198,52 +167,52 @@ class EditRecorder {
     return {};
   }
 
-  void report(const std::string& root, const std::string& block, const BlockDigest& recorded,
-              const RootDigests& now, std::vector<MoveWarning>& gone) {
-    const std::optional<InstanceAddress> address = InstanceAddress::parse(block);
-    std::string reason = joined(
-        {address && address->is_module()
-             ? "any input of a remote module may decide its instances, and the call, or a value "
-               "that it passes,"
-             : "the block, or a file or another root's output that it depends on,",
-         " was added, changed or deleted outside a save that compared it; "
-         "read the plan, and add a moved block only if it has moved"});
-    if (const std::string file = missing_file(root, recorded); !file.empty()) {
-      reason = joined(
-          {"it depends on ", file, ", which is missing here; if it was removed, read the plan"});
-    } else if (history_.is_migrated &&
-               (now.differs_from_version_1 || now.with_secrets.contains(block))) {
-      reason =
-          "it was edited by hand, or release 0.4 only recorded it in another way; read the plan "
-          "once";
-    } else {
-      out_.findings.unrecorded.insert(joined({block, " in ", root}));
-    }
-    if (!is_statement(block) && !now.blocks.contains(block))
-      gone.push_back({block, saved_.has_foreign_files()
-                                 ? joined({"another branch has deleted it or renamed it, or "
-                                           "someone has edited the generated files",
-                                           accept_again})
-                                 : "its address is no longer declared"});
-    out_.findings.moves[root].unknown.push_back({block, reason});
+  /// @param is_kept Whether only the version or an input of a remote module has changed.
+  Loss loss_of(const std::string& root, const std::string& block, const BlockDigest& recorded,
+               const RootDigests& now, bool is_kept) {
+    const bool is_gone = !now.blocks.contains(block);
+    if (const std::string file = missing_file(root, recorded); !is_gone && !file.empty())
+      return Loss::note(block,
+                        joined({"it depends on ", file,
+                                ", which is missing here; if it was removed, read the plan"}));
+    if (!is_gone && history_.is_migrated &&
+        (now.differs_from_version_1 || now.with_secrets.contains(block)))
+      return Loss::note(block,
+                        "it was edited by hand, or release 0.4 only recorded it in another way; "
+                        "read the plan once");
+    findings_.unrecorded.insert(joined({block, " in ", root}));
+    if (is_gone && saved_.is_merged_or_edited())
+      return {block, joined({"another branch has deleted it or renamed it, or someone has edited "
+                             "the generated files",
+                             accept_again})};
+    if (is_gone) return {block, "its address is no longer declared"};
+    // A manifest of an earlier release has only one digest for the whole call.
+    if (is_kept || (is_call(block) && !recorded.digest.contains(' ')))
+      return Loss::note(
+          block,
+          "any input of a remote module may decide its instances, and the call, or a value that it "
+          "passes, was changed outside a save that compared it; read the plan");
+    return {block,
+            "the block, or a file or another root's output that it depends on, was changed outside "
+            "a save that compared it, and an instance may be gone; read the plan"};
   }
 
   /// Reports a recorded root that is gone without this save's doing.
   void follow_missing_root(const std::string& root) {
     if (history_.hand_written.contains(root) || change_.before().roots().contains(root)) return;
-    out_.findings.unrecorded.insert("the end of the root " + root);
-    out_.findings.moves[root].unknown.push_back(
-        {"the root " + root,
+    findings_.unrecorded.insert("the end of the root " + root);
+    findings_.losses[root].push_back(
+        {{},
          "it was renamed or removed outside a save that compared it; read the plan of its state"});
   }
 
   ProjectChange& change_;
   const SavedFolder& saved_;
   const History& history_;
-  /// The blocks at which a `moved` or `removed` block starts. A merge brings those of another
-  /// branch.
-  ByRoot<std::set<std::string>> moved_{};
-  Recorded<ByRoot<SharedDigests>> out_{};
+  SaveFindings& findings_;
+  ByRoot<std::vector<RecordedMove>> moves_{};
+  std::optional<MergedInstances::Vacated> vacated_{};
+  ByRoot<SharedDigests> record_{};
 };
 
 }  // namespace tfpp::detail

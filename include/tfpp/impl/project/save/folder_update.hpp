@@ -191,6 +191,7 @@ class FolderUpdate {
           manifest_.restore_generated(path, text))
         finished.files[path] = manifest_.files.at(path);
     }
+    finished.add_checksum(saved_.committed());
     return finished;
   }
 

@@ -3,12 +3,12 @@
 
 #include <tfpp/api/refactor/suggestions.hpp>
 #include <tfpp/impl/base/fingerprint.hpp>
+#include <tfpp/impl/language/syntax/address/instance_address.hpp>
 #include <tfpp/impl/project/save/recorded_blocks.hpp>
 
 #include <map>
 #include <set>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -17,6 +17,7 @@ namespace tfpp::detail {
 
 /// A `moved` block that an earlier save added.
 struct RecordedMove : SuggestedMove {
+  /// The root, or the module, whose `moved.tf.json` has the block.
   std::string root{};
   unsigned version = 0;
   /// Whether only `moved.tf.json` has the move, and not yet the manifest.
@@ -25,12 +26,25 @@ struct RecordedMove : SuggestedMove {
   [[nodiscard]] std::string key() const { return joined({root, "\n", from, "\n", to}); }
 };
 
+/// An instance of a block in some deployment.
+struct InstanceDigest {
+  InstanceAddress place{};
+  /// Its trigger, what decides its open keys, and the variable file that gives it.
+  std::string context{};
+
+  /// Returns its entry in `BlockDigest::instances`, if it had this address.
+  [[nodiscard]] std::string at(const std::string& address) const {
+    return fingerprint(address + context).substr(0, BlockDigest::instance_size);
+  }
+};
+
 /// The parts from which a `BlockDigest` is made.
 struct DigestParts {
   /// The digest while every variable may have any value.
   std::string open{};
   /// What each variable file adds to that.
   std::map<std::string, std::string> by_file{};
+  std::vector<InstanceDigest> instances{};
 
   [[nodiscard]] BlockDigest combined() const {
     BlockDigest out{open};
@@ -38,6 +52,9 @@ struct DigestParts {
       out.digest = fingerprint(joined({out.digest, file, effect}));
       out.files.push_back(file);
     }
+    std::string all;
+    for (const InstanceDigest& one : instances) (all += ' ') += one.at(one.place.text());
+    if (instances.size() != 1 || !out.digest.starts_with(all.substr(1))) out.digest += all;
     return out;
   }
 };
@@ -81,6 +98,8 @@ struct History {
   /// The states of the hand-written roots. One that is gone stays until a generated root takes
   /// over.
   ByRoot<StateDigests> hand_written{};
+  /// The addresses of the hand-written resources and module calls, without keys.
+  ByRoot<std::set<std::string>> hand_written_blocks{};
   /// The folders that are no roots any more, but still have variable files. No other root uses
   /// these.
   std::set<std::string> former_roots{};
@@ -99,63 +118,8 @@ struct History {
     blocks = RecordedBlocks(std::move(others));
     states.erase(root);
     hand_written.erase(root);
+    hand_written_blocks.erase(root);
   }
-};
-
-/// Stands for the state of a root in `ProjectOptions::accepted_losses`.
-inline constexpr std::string_view state_address = "state";
-
-/// What a save may cost, and so asks about.
-struct Loss {
-  /// That of an object, or `state_address`. It is empty for a whole root.
-  std::string address{};
-  std::string reason{};
-  /// Continues `reason`, with the advice that all objects of a renamed scope share.
-  std::string scope_advice{};
-  /// If the advice proposes a move: the only address that accepts the loss.
-  std::string exact_address{};
-  /// Whether the object exists with the values that the files give, and is lost.
-  bool is_certain = false;
-
-  [[nodiscard]] MoveWarning warning() const { return {address, reason + scope_advice}; }
-};
-
-/// A move that a save records only if the user accepts it.
-struct ProposedMove : SuggestedMove {
-  /// The exact addresses of the objects that it takes.
-  std::vector<std::string> objects{};
-  /// The names of their arguments that change too.
-  std::set<std::string> changes{};
-  /// Says how to write the move in the program.
-  std::string advice{};
-};
-
-/// What a step of a save has to say.
-struct SaveFindings {
-  ByRoot<MoveSuggestions> moves{};
-  std::vector<std::string> warnings{};
-  /// The changes by hand that keep the folder from being current until a save records them.
-  std::set<std::string> unrecorded{};
-  /// What needs an answer, whether or not the options give one.
-  ByRoot<std::vector<Loss>> losses{};
-  ByRoot<std::vector<ProposedMove>> proposals{};
-
-  /// @param later Has only `unknown` objects among its `moves`, and no `proposals`.
-  void add(SaveFindings later) {
-    for (const auto& [root, found] : later.moves)
-      for (const MoveWarning& object : found.unknown) moves[root].unknown.push_back(object);
-    warnings.insert(warnings.end(), later.warnings.begin(), later.warnings.end());
-    for (const auto& [root, objects] : later.losses)
-      losses[root].insert(losses[root].end(), objects.begin(), objects.end());
-    unrecorded.merge(later.unrecorded);
-  }
-};
-
-/// The result of a step of a save: its part of the next `History`, and its findings.
-template <class T>
-struct Recorded {
-  T record{};
-  SaveFindings findings{};
 };
 
 }  // namespace tfpp::detail

@@ -3,15 +3,49 @@
 
 #include <tfpp/impl/project/refactor/possible_losses.hpp>
 #include <tfpp/impl/project/save/address_fates.hpp>
+#include <tfpp/impl/project/save/findings.hpp>
 
 #include <algorithm>
+#include <cstddef>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
+/// Lists what an earlier version of a root loses.
 namespace tfpp::detail {
+
+/// Returns the losses with the values that the files give, and then those with any others.
+/// @param found What a comparison with the values of the files has found.
+/// @param possible Compares `last` and `next` with `moves` and `state`.
+inline std::vector<Loss> all_losses(MoveSuggestions found, const PossibleLosses& possible,
+                                    RootVersion last, RootVersion next,
+                                    const std::vector<MoveStatement>& moves,
+                                    PossibleLosses::State state) {
+  std::vector<Loss> out;
+  for (const MoveWarning& object : found.lost)
+    out.push_back({.address = object.address, .reason = object.reason, .is_certain = true});
+  const MoveSuggestions certain{.lost = found.lost};
+  std::set<std::string> blocks;
+  if (std::ranges::any_of(possible.missing_from(certain), &PossibleLosses::Entry::may_be_lost)) {
+    // A changed call of a remote module needs no answer, even if its outputs decide instances.
+    last.ignores_remote_inputs = next.ignores_remote_inputs = true;
+    const PossibleLosses own(last, next, moves, state);
+    for (const PossibleLosses::Entry* entry : own.missing_from(certain)) {
+      if (!entry->may_be_lost()) continue;
+      out.push_back({entry->item.address, entry->reason()});
+      blocks.insert(block_address_of(entry->item.address));
+    }
+  }
+  // `PossibleLosses` has cleared the rest, as far as the files of the two versions can tell.
+  possible.add_to(found);
+  for (MoveWarning& part : found.unknown)
+    if (!blocks.contains(block_address_of(part.address)))
+      out.push_back({.address = part.address, .reason = part.reason, .needs_answer = false});
+  return out;
+}
 
 /// What an earlier version of a root loses, if no moves are added but some given ones.
 struct LostObjects {
@@ -27,6 +61,7 @@ struct LostObjects {
     const AddressFates fates(after, all);
     const auto none = [](const InventoryItem&) { return false; };
     renames = LikelyRenames(outcome, none, none).by_address();
+    MoveSuggestions found;
     for (std::size_t i = 0; i < before.items().size(); ++i) {
       const InventoryItem& item = before.items()[i];
       if (!item.is_object()) continue;
@@ -36,21 +71,13 @@ struct LostObjects {
       const bool is_single = state == PossibleLosses::State::single;
       const bool is_gone =
           fate.kind == MoveOutcome::Kind::gone && (is_single || !fates.is_moved(item.address));
-      if (is_gone || (is_single && fate.kind == MoveOutcome::Kind::replaced)) {
+      if (is_gone || (is_single && fate.kind == MoveOutcome::Kind::replaced))
         found.lost.push_back({item.address, fate.reason});
-        if (!outcome.only_swaps_arguments(i)) at_risk.push_back(found.lost.back());
-      }
       if (is_gone && fate.heir != ObjectMatching::none)
         renames[item.address] = {movable_address(item), movable_address(after.items()[fate.heir])};
     }
-    const PossibleLosses possible(last, next, added, state);
-    for (const PossibleLosses::Entry* entry : possible.missing_from(found)) {
-      if (entry->risk == PossibleLosses::Risk::forgotten || fates.is_removed(entry->item.address))
-        continue;
-      (entry->risk == PossibleLosses::Risk::gone ? found.lost : found.unknown)
-          .push_back({entry->item.address, entry->reason()});
-      if (entry->may_be_lost()) at_risk.push_back({entry->item.address, entry->reason()});
-    }
+    losses = all_losses(found, PossibleLosses(last, next, added, state), last, next, added, state);
+    std::erase_if(losses, [&](const Loss& loss) { return fates.is_removed(loss.address); });
     // Terraform takes only one move to an address, so a new one must lead to the start of a chain.
     for (auto& [address, rename] : renames) {
       const std::optional<InstanceAddress> to = InstanceAddress::parse(rename.to);
@@ -59,10 +86,7 @@ struct LostObjects {
     }
   }
 
-  /// Has only `lost` and `unknown` objects.
-  MoveSuggestions found{};
-  /// Those of them that a save asks about.
-  std::vector<MoveWarning> at_risk{};
+  std::vector<Loss> losses{};
   std::map<std::string, LikelyRename> renames{};
 };
 

@@ -15,7 +15,9 @@
 #include <cstddef>
 #include <map>
 #include <memory>
+#include <numeric>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <string>
 #include <string_view>
@@ -57,6 +59,37 @@ struct Manifest {
   History history{};
   /// Whether a save has started and not finished.
   bool is_pending = false;
+  /// Each save notes the `checksum` of all its files on one file that it changes. A single entry
+  /// for the whole manifest would make any two branches conflict.
+  std::map<std::string, std::string, std::less<>> checksums{};
+  /// The `checksum` of the files, as they were read.
+  std::string stored_checksum{};
+
+  [[nodiscard]] std::string checksum() const {
+    std::string all;
+    for (const auto& [path, fingerprints] : files)
+      all = std::accumulate(fingerprints.begin(), fingerprints.end(), std::move(all) + path);
+    return joined({checksum_start, fingerprint(all)});
+  }
+  /// Returns whether no save wrote these files together, because Git has merged two manifests.
+  [[nodiscard]] bool is_merged() const {
+    return !checksums.empty() &&
+           !std::ranges::contains(checksums | std::views::values, stored_checksum);
+  }
+  /// Notes the checksum of a save that follows `last`.
+  void add_checksum(const Manifest& last) {
+    std::string changed;
+    for (const auto& [path, fingerprints] : files) {
+      const auto earlier = last.files.find(path);
+      if (earlier == last.files.end() || earlier->second != fingerprints) {
+        if (changed.empty()) changed = path;
+      } else if (const auto own = last.checksums.find(path); own != last.checksums.end()) {
+        checksums.insert(*own);
+      }
+    }
+    if (!files.empty() && checksum() != last.stored_checksum)
+      checksums[changed.empty() ? files.begin()->first : changed] = checksum();
+  }
 
   /// Returns an empty manifest if there is no text.
   /// @throws Error if the text is damaged.
@@ -83,13 +116,20 @@ struct Manifest {
       const auto fingerprints = file.value.try_as<std::vector<std::string>>();
       if (!is_project_path(file.name) || !fingerprints)
         reject(joined({"The entry \"", file.name, "\" is not valid."}));
-      manifest.files.emplace(file.name, fingerprints.value_or(std::vector<std::string>()));
+      std::vector<std::string>& own = manifest.files[std::string(file.name)];
+      own = fingerprints.value_or(std::vector<std::string>());
+      if (own.empty() || !own.back().starts_with(checksum_start)) continue;
+      manifest.checksums.emplace(file.name, own.back());
+      own.pop_back();
     }
+    manifest.stored_checksum = manifest.checksum();
     try {
       manifest.history =
           version == 1 ? digests_of_version_1(json) : digests_in(json, std::move(blocks));
       manifest.history.deleted = table_in<Deletions>(json, "deleted");
       manifest.history.originals = table_in<std::string>(json, "originals");
+      for (auto& [root, own] : table_in<std::vector<std::string>>(json, "hand_written_blocks"))
+        manifest.history.hand_written_blocks[root] = {own.begin(), own.end()};
       for (const ValueReader root : json["former_roots"])
         manifest.history.former_roots.insert(root.as<std::string>());
     } catch (const Error& error) {
@@ -162,7 +202,9 @@ struct Manifest {
     Object json{{"//", "The files that tfpp generated here. Keep this file with them."},
                 {"version", history.follows_edits || !history.hand_written.empty() ? 2 : 1}};
     if (is_pending) json.set("pending", true);
-    json.set("files", files);
+    auto entries = files;
+    for (const auto& [path, own] : checksums) entries[path].push_back(own);
+    json.set("files", entries);
     if (!history.originals.empty()) json.set("originals", history.originals);
     if (!history.moves.empty()) json.set("moves", json_of(history.moves));
     if (!history.missing_moves.empty()) json.set("missing_moves", json_of(history.missing_moves));
@@ -172,6 +214,8 @@ struct Manifest {
       json.set("variable_files", history.blocks.files());
     if (!history.states.empty()) json.set("states", json_of(history.states));
     if (!history.hand_written.empty()) json.set("hand_written", json_of(history.hand_written));
+    if (!history.hand_written_blocks.empty())
+      json.set("hand_written_blocks", history.hand_written_blocks);
     if (!history.former_roots.empty()) json.set("former_roots", history.former_roots);
     std::string out = JsonValue(json).json(Layout::pretty) + '\n';
     if (history.follows_edits)
@@ -182,6 +226,7 @@ struct Manifest {
  private:
   static constexpr std::string_view blocks_key = "\n  \"blocks\": ";
   static constexpr std::string_view layout_mark_start = "content ";
+  static constexpr std::string_view checksum_start = "saved with ";
 
   template <class T>
   static ByRoot<T> table_in(const JsonValue& json, std::string_view name) {

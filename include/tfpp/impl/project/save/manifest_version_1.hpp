@@ -20,14 +20,10 @@ using TextTable = std::map<std::string, std::string>;
 /// outside the root starts with `/`.
 inline BlockDigests migrated_blocks(const std::string& root, const TextTable& table) {
   constexpr std::string_view file_key = "\n-var-file=";
-  constexpr std::string_view prefixes[][2] = {{"the move from ", "moved."},
-                                              {"the removed block for ", "removed."}};
   std::map<std::string, DigestParts> parts;
   for (const auto& [key, digest] : table) {
     const std::size_t end = key.find(file_key);
-    std::string block = key.substr(0, end);
-    for (const auto& [before, after] : prefixes)
-      if (block.starts_with(before)) block.replace(0, before.size(), after);
+    const std::string block = key.substr(0, end);
     if (end == std::string::npos) {
       parts[block].open = digest;
     } else if (const std::string file = key.substr(end + file_key.size());

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/impl/files/convert/cpp_text.hpp>
-#include <tfpp/impl/project/assembly.hpp>
 #include <tfpp/impl/project/save/folder_preview.hpp>
 
 #include <optional>
@@ -18,9 +17,8 @@ inline std::string cpp_literal(const std::string& address) {
   return cpp::raw_literal(address);
 }
 
-/// Returns advice with the C++ line for a move, or without one if `to` is empty.
+/// Returns advice with the C++ line for a move.
 inline std::string advice_to_move(const std::string& from, const std::string& to) {
-  if (to.empty()) return "; if it was renamed, add a move";
   return joined({"; if it was renamed, add Moved(", cpp_literal(from), ", ", cpp_literal(to), ")"});
 }
 
@@ -58,30 +56,5 @@ struct MoveInModule {
     return joined({advice_to_move(from.text(), to.text()), " to ", folder});
   }
 };
-
-/// Returns whether the `moved_scopes.tf.json` of the move's module has a move to the same address.
-inline bool has_scope_move_to(const Assembly& assembly, const MoveInModule& move) {
-  const auto file = assembly.documents().find(path_in(move.folder, moved_scopes_file));
-  if (file == assembly.documents().end()) return false;
-  const std::string address = move.to.text();
-  for (const BlockView& block : file->second.blocks())
-    if (text_in(block.get("to")) == address) return true;
-  return false;
-}
-
-/// Returns the advice for a move in a root module of the project.
-///
-/// The move usually belongs in the root module, because other callers may need other moves. But
-/// Terraform takes only one move to an address. If `Project::move_scope` already makes one in a
-/// called module, the new move must be in that module too, where both join into one chain.
-inline std::string advice_in_project(const Assembly& assembly, FolderPreview& files,
-                                     const std::string& root, const std::string& from,
-                                     const std::string& to) {
-  if (const std::optional<MoveInModule> move = MoveInModule::parse(from, to, root)) {
-    const MoveInModule inner = move->innermost(files);
-    if (inner.folder != root && has_scope_move_to(assembly, inner)) return inner.advice();
-  }
-  return advice_to_move(from, to);
-}
 
 }  // namespace tfpp::detail

@@ -1,15 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/project/refactor/earlier_moves.hpp>
-#include <tfpp/impl/project/refactor/move_finder.hpp>
-#include <tfpp/impl/project/refactor/skipped_versions.hpp>
-#include <tfpp/impl/project/save/address_fates.hpp>
-#include <tfpp/impl/project/save/answers.hpp>
 #include <tfpp/impl/project/save/branch_links.hpp>
 #include <tfpp/impl/project/save/lost_objects.hpp>
-#include <tfpp/impl/project/save/merged_moves.hpp>
 #include <tfpp/impl/project/save/project_change.hpp>
+#include <tfpp/impl/project/save/root_comparison.hpp>
+#include <tfpp/impl/project/save/skipped_versions.hpp>
 #include <tfpp/impl/project/save/state_succession.hpp>
 
 #include <algorithm>
@@ -24,72 +20,57 @@
 
 namespace tfpp::detail {
 
-/// The moves and deletions after a save.
-struct MoveRecord {
-  std::vector<RecordedMove> moves{};
-  std::vector<RecordedMove> missing_moves{};
-  ByRoot<Deletions> deleted{};
-};
-
-/// Keeps the `moved` blocks that saving adds to the roots of a project.
+/// Keeps the `moved` blocks that saving adds to the roots of a project, and finds what they lose.
 class MoveRecorder {
  public:
-  /// @param files What the assembly renders, without moves.
-  MoveRecorder(const Assembly& assembly, const FileContents& files, const SavedFolder& saved,
-               ProjectChange& change, const StateSuccession& states, const ProjectOptions& options)
+  /// The arguments must outlive this object.
+  /// @param history Gets the moves and the deletions after this save.
+  MoveRecorder(const Assembly& assembly, const SavedFolder& saved, ProjectChange& change,
+               const StateSuccession& states, const ProjectOptions& options, History& history,
+               SaveFindings& findings)
       : assembly_(assembly),
         saved_(saved),
         manifest_(saved.manifest()),
         options_(options),
+        history_(history),
+        losses_(findings.losses),
+        findings_(findings),
         change_(change),
         before_(change.before()),
         after_(change.after()),
-        states_(states) {
-    if (saved.has_lost_report())
-      found_["."].unknown.push_back(
-          {"the previous save",
-           "it was complete, but ended before it could report; read the plan with care"});
-    if (!saved.has_other_draft(files)) return;
-    for (const std::string& root : assembly.order())
-      found_[root].unknown.push_back(
-          {"an interrupted save of another version",
-           saved.is_mixed()
-               ? "it left no journal, so moves may be missing; read the plan with care"
-               : "it was discarded; if you applied its files, read the plan with care"});
-  }
+        states_(states) {}
 
-  /// Returns the moves to keep, and reports those that are new and the objects that may be lost.
-  Recorded<MoveRecord> run() && {
+  void run() && {
     std::map<std::string, std::vector<RecordedMove>> recorded;
-    for (const RecordedMove& move : manifest_.history.moves) recorded[move.root].push_back(move);
+    for (const RecordedMove& move : std::exchange(history_.moves, {}))
+      recorded[move.root].push_back(move);
     std::map<std::string, std::vector<RecordedMove>> unused = recorded;
-    std::vector<RecordedMove> all;
+    std::vector<RecordedMove>& all = history_.moves;
     for (const std::string& root : assembly_.order()) {
       const std::string& former = states_.former_path_of(root);
       std::vector<RecordedMove> moves = recorded[former];
       for (RecordedMove& move : moves) move.root = root;
       unused.erase(root);
       unused.erase(former);
-      report(root, update(root, former, moves));
+      update(root, former, moves);
       keep_hand_written(root, moves);
       all.insert(all.end(), moves.begin(), moves.end());
     }
     // The state of a root outlives its files, and the root may come back.
     for (auto& [root, moves] : unused) {
-      drop_expired(moves);
+      drop_expired(moves, options_);
       all.insert(all.end(), moves.begin(), moves.end());
-      if (moves.empty() || !manifest_.files.contains(path_in(root, moved_file))) continue;
-      found_[root].unknown.push_back(
-          {path_in(root, moved_file),
+      if (moves.empty() || !manifest_.files.contains(path_in(root, moved_file)) ||
+          !before_.roots().contains(root))
+        continue;
+      losses_[root].push_back(
+          {std::string(state_address),
            "the root is no longer in the project, and its recorded moves apply only at this path; "
-           "if its state lives on elsewhere, apply the previous version to it first"});
+           "if its state lives on elsewhere, apply the previous version to it first",
+           path_in(root, moved_file)});
     }
     if (!manifest_.history.follows_edits) report_edited_files();
-    return {{std::move(all), std::move(missing_), std::move(deleted_)},
-            {.moves = std::move(found_),
-             .warnings = std::move(warnings_),
-             .losses = std::move(losses_),
-             .proposals = std::move(proposals_)}};
+    std::erase_if(history_.deleted, [](const auto& entry) { return entry.second.empty(); });
   }
 
  private:
@@ -118,8 +99,8 @@ class MoveRecorder {
     if (!text || manifest_.restore_generated(path, *text)) return;
     const MovedFile file(root, text->str(), new_version());
     if (file.has_errors)
-      found_[root].unknown.push_back(
-          {path, "it has errors, so a move that only it has cannot be kept; read the plan"});
+      losses_[root].push_back(
+          {{}, "it has errors, so a move that only it has cannot be kept; read the plan", path});
     if (!manifest_.files.contains(path))
       moves.insert(moves.begin(), file.moves.begin(), file.moves.end());
   }
@@ -131,68 +112,47 @@ class MoveRecorder {
           manifest_.is_pending ||
           (found.contains(path) && manifest_.restore_generated(path, found[path].text)))
         continue;
-      found_[folder_of(path)].unknown.push_back(
-          {path,
+      losses_[folder_of(path)].push_back(
+          {{},
            "it was edited or deleted after the last save, so moves may be missing; read the "
-           "plan with care"});
+           "plan with care",
+           path});
     }
   }
 
-  void report(const std::string& root, MoveSuggestions news) {
-    if (news.text().empty()) return;
-    MoveSuggestions& all = found_[root];
-    news.unknown.insert(news.unknown.end(), all.unknown.begin(), all.unknown.end());
-    all = std::move(news);
-  }
-
-  void drop_expired(std::vector<RecordedMove>& moves) const {
-    const unsigned oldest = options_.moves.drop_before;
-    std::erase_if(moves, [&](const RecordedMove& move) { return move.version < oldest; });
-  }
-
-  static std::vector<MoveStatement> without(std::vector<MoveStatement> moves,
-                                            const std::vector<MoveStatement>& others) {
-    const std::set<MoveStatement> known(others.begin(), others.end());
-    std::erase_if(moves, [&](const MoveStatement& move) { return known.contains(move); });
-    return moves;
-  }
-
   /// Compares a root with its saved version at the path `former`, and updates its `moves`.
-  MoveSuggestions update(const std::string& root, const std::string& former,
-                         std::vector<RecordedMove>& moves) {
+  void update(const std::string& root, const std::string& former,
+              std::vector<RecordedMove>& moves) {
     const std::vector<MoveStatement> known = statements_of(moves);
-    drop_expired(moves);
+    drop_expired(moves, options_);
     const RootVersion next = after_.root(root);
     RootVersion last = before_.root(former);
+    Diagnostics& errors = findings_.moves[root].diagnostics;
     // The variable files of a renamed root may have been moved to its new folder already.
     if (former != root && has_recorded_blocks(root, former))
       last.borrow_values(*next.directory, /*over_defaults=*/true);
     if (!*next.directory) {
-      MoveSuggestions failed{.diagnostics = after_.files().located(errors_of(*next.directory))};
+      errors = after_.files().located(errors_of(*next.directory));
       if (change_.may_change(root))
-        failed.unknown.push_back(
-            {"the root " + root,
+        losses_[root].push_back(
+            {{},
              "it has errors, so this save records no moves; if blocks have moved, restore the "
-             "directory, repair the errors and save again, or add moved blocks"});
-      for (const MoveWarning& one : failed.unknown)
-        losses_[root].push_back({{}, one.reason + first_error(failed.diagnostics)});
-      return failed;
+             "directory, repair the errors and save again, or add moved blocks" +
+                 first_error(errors)});
+      return;
     }
     const LoadedDirectory& previous = *last.directory;
     const bool has_earlier = previous && !previous.partial().empty();
-    MoveSuggestions news;
-    if (has_earlier || !moves.empty() || !missing_.empty() || saved_.has_foreign_files())
-      news = compare(root, former, has_earlier ? &last : nullptr, next, known, moves);
+    if (has_earlier || !moves.empty() || !history_.missing_moves.empty() ||
+        saved_.has_foreign_files())
+      compare(root, former, has_earlier ? last : next, next, known, moves);
     // Before the first save, a hand-written override file has nothing to override.
     if (!previous && !previous.files().empty() && !manifest_.files.empty())
-      news.diagnostics = before_.files().located(errors_of(previous));
+      errors = before_.files().located(errors_of(previous));
     // `EditRecorder` compares such a version by its digests, if it has any.
-    if (news.diagnostics.has_errors() && !manifest_.history.follows_edits &&
-        change_.may_change(root))
-      losses_[root].push_back({{},
-                               "its earlier version has errors, so it cannot be compared" +
-                                   first_error(news.diagnostics)});
-    return news;
+    if (errors.has_errors() && !manifest_.history.follows_edits && change_.may_change(root))
+      losses_[root].push_back(
+          {{}, "its earlier version has errors, so it cannot be compared" + first_error(errors)});
   }
 
   static std::string first_error(const Diagnostics& diagnostics) {
@@ -203,222 +163,147 @@ class MoveRecorder {
     return {};
   }
 
-  /// @param last Null if there is no earlier version that loads.
+  /// @param last Is `next` if there is no earlier version that loads.
   /// @param known The recorded moves, with those that have expired.
-  MoveSuggestions compare(const std::string& root, const std::string& former,
-                          const RootVersion* last, const RootVersion& next,
-                          const std::vector<MoveStatement>& known,
-                          std::vector<RecordedMove>& moves) {
+  void compare(const std::string& root, const std::string& former, RootVersion last,
+               RootVersion next, const std::vector<MoveStatement>& known,
+               std::vector<RecordedMove>& moves) {
+    const bool has_earlier = last.directory != next.directory;
     const std::vector<MoveStatement> expired = without(known, statements_of(moves));
-    const Inventory after(next);
-    std::optional<Inventory> old;
-    if (last != nullptr) old.emplace(*last);
-    const Inventory& before = old ? *old : after;
-    // Terraform implies a move only from the latest address, and only if no block names it.
-    const MoveFinder finder(before, after,
-                            {.implied = MoveGraph::Implied::ignored,
-                             .by_likeness = true,
-                             .given_up = accepted_.exact_in(root),
-                             .may_be_lost = [&](const std::string& address) {
-                               return accepted_.covers(root, address);
-                             }});
-    MoveSuggestions news = old ? finder.suggestions() : MoveSuggestions();
-    const Statements past = carry_over(root, known, before, after, finder, moves, news);
+    std::optional<RootComparison> found(std::in_place, last, next, root, answers_);
+    if (found->needs_unchanged_blocks && next.left_out != nullptr) {
+      last.left_out = next.left_out = nullptr;
+      change_.compare_all(root);
+      found.emplace(last, next, root, answers_);
+    }
+    const Inventory& before = found->before;
+    const Inventory& after = found->after;
+    const MoveFinder& finder = found->finder();
+    MoveSuggestions news = has_earlier ? finder.suggestions() : MoveSuggestions();
+    PastMoves past =
+        carry_over({{}, root, new_version()}, known, before, after, finder, moves, news);
     propose(root, finder, news);
     const bool is_merge = saved_.has_foreign_files();
-    if (is_merge) link_branches(root, former, expired, before, after, moves, news);
+    if (is_merge) link_branches(root, former, expired, *found, moves, news);
+    const AddressFates fates(after, all_statements(after, moves));
     if (is_merge || past.has_merged) {
-      const AddressFates fates(after, all_statements(after, moves));
       std::erase_if(news.lost, [&](const MoveWarning& one) { return fates.is_moved(one.address); });
-      std::erase_if(news.refused,
-                    [&](const RefusedMove& one) { return is_merge && fates.is_moved(one.from); });
+      for (std::vector<RefusedMove>* refused : {&news.refused, &past.refused})
+        std::erase_if(*refused,
+                      [&](const RefusedMove& one) { return is_merge && fates.is_moved(one.from); });
     }
-    if (last != nullptr) {
+    const RenameAdvice renames(finder.likely_renames().by_address());
+    std::vector<Loss>& losses = losses_[root];
+    const SkippedVersions older(last, next, before, after, past, deleted_in(root, former),
+                                statements_of(moves));
+    if (has_earlier) {
       const auto state = is_merge ? PossibleLosses::State::merged : PossibleLosses::State::single;
-      const PossibleLosses losses(*last, next, statements_of(moves), state);
-      losses.add_to(news);
-      report_skipped_versions(*last, next, before, after, past, deleted_in(root, former), moves,
-                              news);
-      record_deletions(root, losses, after, news);
-      for (const MoveWarning& object :
-           at_risk(losses, *last, next, statements_of(moves), state, news))
-        losses_[root].push_back({object.address, object.reason});
+      const PossibleLosses possible(last, next, statements_of(moves), state);
+      for (const Loss& loss : all_losses(news, possible, last, next, statements_of(moves), state)) {
+        losses.push_back(loss.needs_answer ? renames.advised(loss) : loss);
+        if (fates.is_removed(loss.address)) losses.back().needs_answer = false;
+      }
+      protect_renames_in_modules(news.refused, losses);
+      record_deletions(root, possible, after, news);
     }
-    add_losses(root, former, AddressFates(after, all_statements(after, moves)),
-               RenameAdvice(finder.likely_renames().by_address(), advice_in(root)), news);
-    std::set<std::string_view> swapped;
-    for (std::size_t i = 0; i < before.items().size(); ++i)
-      if (finder.outcome().only_swaps_arguments(i)) swapped.insert(before.items()[i].address);
-    std::erase_if(losses_[root], [&](const Loss& loss) { return swapped.contains(loss.address); });
-    for (ProjectVersion& side : change_.sides())
-      report_side(root, side.root(former), next, moves, news);
-    add_advice(proposals_[root], advice_in(root));
-    return news;
+    losses.insert(losses.end(), older.losses.begin(), older.losses.end());
+    add_missing_moves(root, former, fates);
+    for (ProjectVersion& side : change_.sides()) report_side(root, side.root(former), next, moves);
+    add_advice(findings_.proposals[root]);
+    news.refused.insert(news.refused.end(), past.refused.begin(), past.refused.end());
+    findings_.moves[root] = {std::move(news.moves), std::move(news.refused)};
   }
 
   /// Notes the new moves that need the user's consent. Those of a merged branch have it already.
   void propose(const std::string& root, const MoveFinder& finder, const MoveSuggestions& news) {
+    for (std::string& warning : changed_with_moves(root, finder.outcome()))
+      findings_.warnings.push_back(std::move(warning));
     std::set<std::string_view> starts;
     for (const SuggestedMove& move : news.moves) starts.insert(move.from);
     for (ProposedMove& move : proposals_of(finder))
-      if (starts.contains(move.from)) proposals_[root].push_back(std::move(move));
-    for (std::string& warning : changed_with_moves(root, finder.outcome()))
-      warnings_.push_back(std::move(warning));
+      if (starts.contains(move.from)) findings_.proposals[root].push_back(std::move(move));
   }
 
-  /// Notes the lost objects, with the `Moved` line for each that looks renamed.
-  void add_losses(const std::string& root, const std::string& former, const AddressFates& fates,
-                  const RenameAdvice& renames, MoveSuggestions& news) {
-    std::vector<Loss>& losses = losses_[root];
-    for (Loss& object : losses) object = renames.loss_of(object.warning());
-    for (MoveWarning& object : news.lost) {
-      object = losses.emplace_back(renames.loss_of(object)).warning();
-      losses.back().is_certain = true;
+  /// A pattern for the instances of a module must not accept a rename inside it that gets no move.
+  static void protect_renames_in_modules(const std::vector<RefusedMove>& refused,
+                                         std::vector<Loss>& losses) {
+    std::set<std::string_view> renamed;
+    for (const RefusedMove& move : refused) {
+      const std::string block = block_address_of(move.from);
+      const std::string_view last = std::string_view(block).substr(block.rfind('.'));
+      if (block.starts_with("module.") &&
+          !block_address_of(move.candidates.front()).ends_with(last))
+        renamed.insert(move.from);
     }
-    std::erase_if(losses, [&](const Loss& object) { return fates.is_removed(object.address); });
-    std::erase_if(missing_, [&](const RecordedMove& move) {
+    for (Loss& loss : losses)
+      if (renamed.contains(loss.address)) loss.exact_address = exact_entry_for(loss.address);
+  }
+
+  /// Repeats the losses that an earlier release let pass, although the objects looked renamed.
+  void add_missing_moves(const std::string& root, const std::string& former,
+                         const AddressFates& fates) {
+    std::erase_if(history_.missing_moves, [&](const RecordedMove& move) {
       return move.root == former &&
              (move.version < new_version() || fates.is_kept(move.from) ||
-              fates.is_removed(move.from) || accepted_.covers(root, move.from));
+              fates.is_removed(move.from) || answers_.losses.covers(root, move.from));
     });
-    for (RecordedMove& move : missing_) {
+    for (RecordedMove& move : history_.missing_moves) {
       if (move.root != former) continue;
       move.root = root;
       move.to = fates.destination_of(move.to);
-      news.lost.push_back(
-          {move.from,
-           joined({"an earlier save dropped its address", renames.for_move(move.from, move.to),
-                   ", and otherwise list it in accepted_losses or raise the version"})});
+      losses_[root].push_back({.address = move.from,
+                               .reason = "an earlier save dropped its address",
+                               .heir = move.to,
+                               .move_advice = advice_to_move(move.from, move.to),
+                               .is_certain = true});
     }
   }
 
   /// Keeps the moves that only the files of a merged branch have.
   void link_branches(const std::string& root, const std::string& former,
-                     const std::vector<MoveStatement>& expired, const Inventory& before,
-                     const Inventory& after, std::vector<RecordedMove>& moves,
-                     MoveSuggestions& news) {
+                     const std::vector<MoveStatement>& expired, const RootComparison& found,
+                     std::vector<RecordedMove>& moves, MoveSuggestions& news) {
     const std::set<MoveStatement> unwanted(expired.begin(), expired.end());
-    BranchLinks links(after, accepted_.exact_in(root));
-    links.add(before, unwanted);
+    BranchLinks links(found.after, found.given_up);
+    links.add(found.before, unwanted);
     for (ProjectVersion& side : change_.sides())
       if (const RootVersion version = side.root(former); *version.directory)
         links.add(Inventory(version), unwanted);
-    links.connect(moves, {{}, root, new_version()}, news, proposals_[root]);
-  }
-
-  RenameAdvice::MoveAdvice advice_in(const std::string& root) {
-    return [this, root](const std::string& from, const std::string& to) {
-      return advice_in_project(assembly_, after_.files(), root, from, to);
-    };
+    links.connect(moves, {{}, root, new_version()}, news, findings_.proposals[root]);
   }
 
   /// Reports what a state loses that has one side of a merge.
   void report_side(const std::string& root, const RootVersion& side, const RootVersion& next,
-                   const std::vector<RecordedMove>& moves, MoveSuggestions& news) {
+                   const std::vector<RecordedMove>& moves) {
+    std::vector<Loss>& losses = losses_[root];
     if (!*side.directory) {
-      return news.unknown.push_back({"a side of the merge",
-                                     "its generated files have errors, so moves may be missing; "
-                                     "read the plan of each branch's state"});
+      return losses.push_back({{},
+                               "its generated files have errors, so moves may be missing; "
+                               "read the plan of each branch's state",
+                               "a side of the merge"});
     }
     const LostObjects objects(side, next, statements_of(moves), PossibleLosses::State::merged);
-    const RenameAdvice renames(objects.renames, advice_in(root));
+    const RenameAdvice renames(objects.renames);
     std::set<std::string> said;
-    for (const auto* list : {&news.lost, &news.unknown})
-      for (const MoveWarning& object : *list) said.insert(object.address);
+    for (const Loss& loss : losses) said.insert(loss.address);
     const Deletions accepted = entry_of(manifest_.history.deleted, root);
-    for (MoveWarning object : objects.found.lost) {
-      if (accepted.contains(object.address) ||
-          accepted.contains(block_address_of(object.address)) || said.contains(object.address))
+    for (Loss loss : objects.losses) {
+      if (accepted.contains(loss.address) || accepted.contains(block_address_of(loss.address)) ||
+          said.contains(loss.address))
         continue;
-      object.reason = joined({"a merged branch has it, but ", object.reason, accept_again});
-      news.lost.push_back(losses_[root].emplace_back(renames.loss_of(object)).warning());
-      if (InstanceAddress::parse(object.address)) deleted_[root][object.address] = new_version();
+      if (loss.is_certain) {
+        loss.reason = joined({"a merged branch has it, but ", loss.reason, accept_again});
+        if (InstanceAddress::parse(loss.address))
+          history_.deleted[root][loss.address] = new_version();
+      }
+      losses.push_back(renames.advised(loss));
     }
-    for (const MoveWarning& object : objects.found.unknown)
-      if (!said.contains(object.address)) news.unknown.push_back(object);
-  }
-
-  /// The statements of the saved version of a root.
-  struct Statements {
-    /// Those that were recorded, with those that have expired or come from another branch.
-    std::vector<MoveStatement> known{};
-    /// The recorded ones that this branch still wants.
-    std::vector<MoveStatement> earlier{};
-    /// Those that the program wrote itself.
-    std::vector<MoveStatement> written{};
-    /// Whether any recorded one comes from another branch.
-    bool has_merged = false;
-  };
-
-  /// Fits the recorded `moves` to the new version, and adds the new ones.
-  Statements carry_over(const std::string& root, const std::vector<MoveStatement>& known,
-                        const Inventory& before, const Inventory& after, const MoveFinder& finder,
-                        std::vector<RecordedMove>& moves, MoveSuggestions& news) const {
-    std::vector<RecordedMove> merged = moves;
-    std::erase_if(merged, [](const RecordedMove& move) { return !move.is_merged; });
-    std::erase_if(moves, [](const RecordedMove& move) { return move.is_merged; });
-    Statements past{known, statements_of(moves), without(before.declarations().moves, known),
-                    !merged.empty()};
-    const auto fit = [&](const EarlierMoves& carried, const std::vector<SuggestedMove>& added) {
-      news.refused.insert(news.refused.end(), carried.refused().begin(), carried.refused().end());
-      moves = records_of(root, moves, carried, added);
-    };
-    fit({past.earlier, past.written, before, after, finder}, news.moves);
-    if (merged.empty()) return past;
-    add_merged(merged, after, moves, news);
-    // The other branch did not know this version, so Terraform may reject its moves here.
-    fit({statements_of(moves), after.declarations().moves, after, after,
-         MoveFinder(after, after, {.by_content = false, .implied = MoveGraph::Implied::ignored})},
-        {});
-    return past;
-  }
-
-  /// Reports what is safe only for a state that has the previous version.
-  static void report_skipped_versions(const RootVersion& last, const RootVersion& next,
-                                      const Inventory& before, const Inventory& after,
-                                      const Statements& past, const Deletions& deleted,
-                                      const std::vector<RecordedMove>& moves,
-                                      MoveSuggestions& news) {
-    const std::vector<MoveStatement>& own = after.declarations().moves;
-    std::vector<MoveStatement> added = statements_of(moves);
-    std::vector<MoveStatement> dropped = without(past.written, own);
-    if (!dropped.empty()) report_removed_moves(before, past.written, after, added, news);
-    // Narrower moves cover only the keys that the files give.
-    for (const MoveStatement& move : without(past.earlier, added)) dropped.push_back(move);
-    if (!dropped.empty()) {
-      const Deployment any;
-      std::vector<MoveStatement> all = past.written;
-      all.insert(all.end(), past.earlier.begin(), past.earlier.end());
-      report_removed_moves(Inventory(last, &any), std::move(all), Inventory(next, &any), added,
-                           news);
-    }
-    added.insert(added.end(), own.begin(), own.end());
-    added = without(without(std::move(added), past.known), past.written);
-    report_removed_forgets(before.declarations(), after.declarations(), added, dropped, news);
-    report_reused_addresses(deleted, added, news);
-  }
-
-  /// Returns those of the `possible` losses that need an answer. A changed call of a remote module
-  /// needs none, even if its outputs decide instances.
-  static std::vector<MoveWarning> at_risk(const PossibleLosses& possible, RootVersion last,
-                                          RootVersion next, const std::vector<MoveStatement>& moves,
-                                          PossibleLosses::State state,
-                                          const MoveSuggestions& news) {
-    const auto of = [&](const PossibleLosses& losses) {
-      std::vector<MoveWarning> out;
-      for (const PossibleLosses::Entry* entry : losses.missing_from({.lost = news.lost}))
-        if (entry->may_be_lost()) out.push_back({entry->item.address, entry->reason()});
-      return out;
-    };
-    if (of(possible).empty()) return {};
-    last.ignores_remote_inputs = next.ignores_remote_inputs = true;
-    return of(PossibleLosses(last, next, moves, state));
   }
 
   Deletions& deleted_in(const std::string& root, const std::string& former) {
-    Deletions& deleted = deleted_[root];
+    Deletions& deleted = history_.deleted[root];
     if (former != root) deleted = entry_of(manifest_.history.deleted, former);
-    if (!after_.roots().contains(former)) deleted_.erase(former);
+    if (!after_.roots().contains(former)) history_.deleted.erase(former);
     std::erase_if(deleted,
                   [&](const auto& entry) { return entry.second < options_.moves.drop_before; });
     return deleted;
@@ -432,7 +317,7 @@ class MoveRecorder {
     for (const InventoryItem& item : after.items())
       for (std::size_t size = 1; size < item.place.steps.size(); ++size)
         calls.insert(prefix_of(item.place, size).without_keys().text());
-    Deletions& deleted = deleted_[root];
+    Deletions& deleted = history_.deleted[root];
     const Deletions earlier = deleted;
     for (const MoveWarning& object : news.lost)
       if (InstanceAddress::parse(object.address)) deleted[object.address] = new_version();
@@ -442,44 +327,22 @@ class MoveRecorder {
     }
     for (const std::string& call : calls)
       if (!earlier.contains(call)) deleted.erase(call);
-    std::erase_if(deleted_, [](const auto& entry) { return entry.second.empty(); });
   }
 
   [[nodiscard]] unsigned new_version() const { return version_of_new_moves(options_); }
-
-  [[nodiscard]] std::vector<RecordedMove> records_of(const std::string& root,
-                                                     const std::vector<RecordedMove>& earlier,
-                                                     const EarlierMoves& carried,
-                                                     const std::vector<SuggestedMove>& news) const {
-    const unsigned version = new_version();
-    std::vector<RecordedMove> records;
-    records.reserve(carried.moves().size() + news.size());
-    for (const auto& [statement, origin] : carried.moves()) {
-      RecordedMove& record = records.emplace_back(
-          origin < earlier.size() ? earlier[origin]
-                                  : RecordedMove{{{}, {}, "an earlier address"}, root, version});
-      record.from = MoveStatement::text_of_end(statement.from);
-      record.to = MoveStatement::text_of_end(statement.to);
-    }
-    for (const SuggestedMove& move : news) records.push_back({move, root, version});
-    return records;
-  }
 
   const Assembly& assembly_;
   const SavedFolder& saved_;
   const Manifest& manifest_;
   const ProjectOptions& options_;
-  ByRoot<Deletions> deleted_ = manifest_.history.deleted;
-  std::vector<RecordedMove> missing_ = manifest_.history.missing_moves;
-  AcceptedList accepted_{options_.accepted_losses};
-  ByRoot<std::vector<Loss>> losses_{};
-  ByRoot<std::vector<ProposedMove>> proposals_{};
-  std::vector<std::string> warnings_{};
+  Answers answers_{options_};
+  History& history_;
+  ByRoot<std::vector<Loss>>& losses_;
+  SaveFindings& findings_;
   ProjectChange& change_;
   ProjectVersion& before_;
   ProjectVersion& after_;
   const StateSuccession& states_;
-  std::map<std::string, MoveSuggestions> found_{};
 };
 
 }  // namespace tfpp::detail

@@ -4,7 +4,10 @@
 #include <tfpp/impl/project/save/address_groups.hpp>
 #include <tfpp/impl/project/save/edit_recorder.hpp>
 #include <tfpp/impl/project/save/folder_update.hpp>
+#include <tfpp/impl/project/save/gaining_roots.hpp>
+#include <tfpp/impl/project/save/joined_blocks.hpp>
 #include <tfpp/impl/project/save/kept_layout.hpp>
+#include <tfpp/impl/project/save/module_moves.hpp>
 #include <tfpp/impl/project/save/move_recorder.hpp>
 #include <tfpp/impl/project/save/state_record.hpp>
 #include <tfpp/impl/project/save/unmanaged_roots.hpp>
@@ -56,8 +59,9 @@ inline bool has_whole_record(const History& history) {
 /// Limits the comparison of each root to the blocks that may have changed.
 inline void leave_out_unchanged(ProjectChange& change, const StateSuccession& succession,
                                 const SavedFolder& saved) {
-  if (saved.has_foreign_files() || saved.manifest().is_pending ||
-      !has_whole_record(saved.history()))
+  // A manifest without checksums also lacks the digests of instances, which this save then adds.
+  if (saved.is_merged_or_edited() || saved.manifest().is_pending ||
+      saved.manifest().checksums.empty() || !has_whole_record(saved.history()))
     return;
   ByRoot<std::set<std::string>> named;
   for (const auto* moves : {&saved.history().moves, &saved.history().missing_moves})
@@ -71,33 +75,48 @@ inline void leave_out_unchanged(ProjectChange& change, const StateSuccession& su
     if (saved.history().states.contains(root)) change.leave_out_unchanged(root, named[root]);
 }
 
+/// Notes that the previous save was interrupted.
+inline void add_interruption(NextVersion& next, const Assembly& assembly,
+                             const SavedFolder& saved) {
+  if (saved.has_lost_report())
+    next.findings.losses["."].push_back(
+        Loss::note("the previous save",
+                   "it was complete, but ended before it could report; read the plan with care"));
+  if (!saved.has_other_draft(next.files)) return;
+  for (const std::string& root : assembly.order())
+    next.findings.losses[root].push_back(Loss::note(
+        "an interrupted save of another version",
+        saved.is_mixed() ? "it left no journal, so moves may be missing; read the plan with care"
+                         : "it was discarded; if you applied its files, read the plan with care"));
+}
+
 /// Adds the moves, states and digests that follow from comparing `next` with the folder.
 /// @param is_idle Whether the save changes no file, apart from those with moves.
-inline void add_comparison(NextVersion& next, const Assembly& assembly, ProjectChange& change,
+inline void add_comparison(NextVersion& next, const Assembly& assembly, UnmanagedRoots& unmanaged,
                            const SavedFolder& saved, const ProjectOptions& options, bool is_idle) {
   const History& last = saved.history();
+  ProjectChange& change = unmanaged.change();
   const StateSuccession succession(change.before(), change.after(), last);
+  ModuleMoves(assembly, saved, change, succession, options, next.findings).run(next.history.moves);
+  unmanaged.run();
   leave_out_unchanged(change, succession, saved);
-  Recorded<MoveRecord> moves =
-      MoveRecorder(assembly, next.files, saved, change, succession, options).run();
+  MoveRecorder(assembly, saved, change, succession, options, next.history, next.findings).run();
+  add_gaining_roots(next.findings.losses, change, succession);
+  add_interruption(next, assembly, saved);
+  std::set<std::string> roots = change.after().hand_written();
   for (const auto& [root, state] : change.after().roots())
-    next.successors[succession.former_path_of(root)] = root;
-  next.history.moves = std::move(moves.record.moves);
-  next.history.missing_moves = std::move(moves.record.missing_moves);
-  next.history.deleted = std::move(moves.record.deleted);
-  next.findings.moves = std::exchange(moves.findings.moves, {});
-  next.findings.proposals = std::exchange(moves.findings.proposals, {});
-  next.findings.add(std::move(moves.findings));
+    next.successors[succession.former_path_of(root)] = *roots.insert(root).first;
+  for (const std::string& root : is_idle ? std::set<std::string>() : roots)
+    follow_hand_written_blocks(root, change, saved, options, next.history, next.findings);
 
   // Whoever edits only hand-written files need not save, so they alone change no record.
   const bool keeps_record = is_idle && last.follows_edits;
-  Recorded states = record_states(change, succession, saved);
-  next.history.states = std::move(states.record);
-  if (!keeps_record) next.findings.add(std::move(states.findings));
+  ByRoot<std::vector<Loss>> unreported;
+  next.history.states =
+      record_states(change, succession, last, keeps_record ? unreported : next.findings.losses);
   for (const std::string& root : succession.taken_over()) next.history.hand_written.erase(root);
-  Recorded blocks = EditRecorder(change, saved, next.history.moves).run(succession);
-  next.history.blocks = std::move(blocks.record);
-  next.findings.add(std::move(blocks.findings));
+  next.history.blocks =
+      EditRecorder(change, saved, next.history.moves, next.findings).run(succession);
   next.history.follows_edits = true;
   next.history.former_roots = change.after().former_roots();
   warn_of_leftovers(next, last);
@@ -108,7 +127,7 @@ inline void add_comparison(NextVersion& next, const Assembly& assembly, ProjectC
   next.history.former_roots = last.former_roots;
   next.keeps_history = last.is_migrated && next.history.deleted == last.deleted &&
                        next.history.moves.size() == last.moves.size() &&
-                       next.findings.moves.empty();
+                       next.findings.by_root().empty();
 }
 
 /// Returns whether a save that changes no file has nothing to find or to record.
@@ -122,7 +141,8 @@ inline bool needs_no_comparison(const Assembly& assembly, const SavedFolder& sav
   // A hand-written block may have taken an address that a recorded move has left.
   const auto is_hand_written = [&](const std::string& path) { return !saved.is_generated(path); };
   return has_whole_record(last) && !saved.manifest().is_pending && !saved.has_lost_report() &&
-         last.missing_moves.empty() && last.states.size() == assembly.order().size() &&
+         !saved.is_merged_or_edited() && last.missing_moves.empty() &&
+         last.states.size() == assembly.order().size() &&
          std::ranges::all_of(assembly.order(), is_recorded) &&
          std::ranges::none_of(last.moves, may_be_outdated) &&
          (last.moves.empty() ||
@@ -132,10 +152,10 @@ inline bool needs_no_comparison(const Assembly& assembly, const SavedFolder& sav
 /// Adds the recorded moves to the files of `next`.
 inline void add_moved_files(NextVersion& next, Assembly& assembly, const SavedFolder& saved,
                             const ProjectOptions& options) {
-  const std::set<std::string> roots(assembly.order().begin(), assembly.order().end());
+  const std::set<std::string> folders = assembly.folders_for_moves();
   std::set<std::string> paths;
   for (const RecordedMove& move : next.history.moves) {
-    if (!roots.contains(move.root)) continue;
+    if (!folders.contains(move.root)) continue;
     assembly.add_move(move);
     paths.insert(path_in(move.root, moved_file));
   }
@@ -197,23 +217,25 @@ inline NextVersion next_version(Assembly& assembly, FileContents rendered, const
         joined({"there is no earlier version to compare with, because ", manifest_file,
                 " is missing, and the recorded moves may be missing too; restore both, or read the "
                 "plan"}));
-  UnmanagedRoots unmanaged(assembly, roots, files, saved, options);
-  next.history.hand_written = unmanaged.result().record;
-  next.findings.add(unmanaged.result().findings);
+  UnmanagedRoots unmanaged(assembly, roots, files, saved, options, next.history, next.findings);
   const bool is_idle =
       !saved.has_foreign_files() && !saved.is_changed_by(files, saved.files(files));
   if (is_idle && needs_no_comparison(assembly, saved, options)) {
+    unmanaged.run();
     next.history.hand_written = saved.history().hand_written;
     next.keeps_history = next.findings.unrecorded.empty();
   } else {
-    add_comparison(next, assembly, unmanaged.change(), saved, options, is_idle);
+    add_comparison(next, assembly, unmanaged, saved, options, is_idle);
   }
-  // What an earlier release has let pass is only reported.
-  if (is_idle) next.findings.losses.clear();
-  // What a first save adds to hand-written files may decide their instances in any way.
-  for (auto& [root, losses] : next.findings.losses)
-    if (saved.manifest().files.empty())
-      std::erase_if(losses, [](const Loss& loss) { return !loss.is_certain; });
+  for (auto& [root, losses] : next.findings.losses) {
+    for (Loss& loss : losses) {
+      // A save that changes no file causes no loss, unless it drops a move or completes a merge.
+      if (is_idle && !loss.is_in_older_state && !saved.is_merged_or_edited())
+        loss.needs_answer = false;
+      // What a first save adds to hand-written files may decide their instances in any way.
+      if (saved.manifest().files.empty() && !loss.is_certain) loss.needs_answer = false;
+    }
+  }
   if (may_be_long(next.findings)) next.earlier_objects = earlier_objects(unmanaged.change());
   add_moved_files(next, assembly, saved, options);
   return next;
@@ -226,7 +248,7 @@ inline SaveReport report_of(const FolderUpdate& update, const SaveFindings& find
   report.unchanged.insert(report.unchanged.end(), saved.spared().begin(), saved.spared().end());
   std::sort(report.unchanged.begin(), report.unchanged.end());
   report.handed_back = saved.handed_back();
-  report.moves = findings.moves;
+  report.moves = findings.by_root();
   report.warnings.insert(report.warnings.begin(), findings.warnings.begin(),
                          findings.warnings.end());
   if (is_dry_run && !findings.unrecorded.empty() && !report.has_changes()) {

@@ -46,8 +46,8 @@ class ProjectChange {
       amend(sides_.emplace_back(context_, files), files, next, assembly);
       sides_.back().add_roots_of(before_);
     }
-    note_changes(earlier_, next);
-    note_changes(next, earlier_);
+    note_changes(earlier_, next, next);
+    note_changes(next, earlier_, next);
     changes_files_ = saved.is_changed_by(next, earlier_);
   }
 
@@ -71,6 +71,19 @@ class ProjectChange {
     before_.leave_out(root, blocks.in_before());
     after_.leave_out(root, blocks.in_after());
     compared_[root] = blocks.compared();
+  }
+
+  /// Takes `leave_out_unchanged` back.
+  void compare_all(const std::string& root) {
+    before_.leave_out(root, {});
+    after_.leave_out(root, {});
+    compared_.erase(root);
+  }
+
+  /// Returns whether the save changes a file of one of these modules.
+  [[nodiscard]] bool changes_any(const std::set<std::string>& modules) const {
+    return std::ranges::any_of(other_changes_,
+                               [&](const std::string& path) { return is_in_any(path, modules); });
   }
 
   /// Returns the blocks of a root that are compared, or null if none is left out.
@@ -99,11 +112,11 @@ class ProjectChange {
   }
 
  private:
-  void note_changes(const FileContents& own, const FileContents& other) {
+  void note_changes(const FileContents& own, const FileContents& other, const FileContents& next) {
     for (const auto& [path, content] : own) {
       const auto same = other.find(path);
       if ((same != other.end() && same->second.text == content.text) ||
-          path.ends_with(source_map_suffix))
+          path.ends_with(source_map_suffix) || (path.ends_with(moved_file) && !next.contains(path)))
         continue;
       const std::string folder = folder_of(path);
       if (!FileName(path).is_configuration() || !after_.roots().contains(folder) ||
@@ -117,8 +130,8 @@ class ProjectChange {
 
   void amend(ProjectVersion& version, const FileContents& earlier, const FileContents& next,
              const Assembly& assembly) {
-    version.files().amend(ExchangedBlocks::amendments(
-        {earlier, version.files()}, {next, after_.files()}, context_.saved, assembly.modules()));
+    version.amend(ExchangedBlocks::amendments({earlier, version.files()}, {next, after_.files()},
+                                              context_.saved, assembly.modules()));
   }
 
   /// Returns an empty file for each module that loses one. Without any file, the module would count

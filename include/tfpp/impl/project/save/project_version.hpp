@@ -138,6 +138,24 @@ class ProjectVersion {
     return count;
   }
 
+  /// Returns `root`, and then the folder of each local module on the way to an address in it.
+  [[nodiscard]] std::vector<std::string> folders_along(const std::string& root,
+                                                       const InstanceAddress& address) {
+    std::vector<std::string> out{root};
+    for (std::size_t i = 0; i + 1 < address.steps.size(); ++i) {
+      const BlockView call = files_.load(out.back()).partial().find(address.steps[i].name);
+      if (!is_local_source(text_in(call.get("source")))) break;
+      out.push_back(called_folder(out.back(), text_in(call.get("source"))));
+    }
+    return out;
+  }
+
+  /// See `FolderPreview::amend`.
+  void amend(const FileContents& files) {
+    if (!files.empty()) modules_.clear();
+    files_.amend(files);
+  }
+
   /// Returns the folders that are no roots of this version, but have variable files and were roots.
   [[nodiscard]] std::set<std::string> former_roots() {
     std::set<std::string> out = others_;
@@ -177,7 +195,8 @@ class ProjectVersion {
             [this, path](std::string_view state, std::string_view name) {
               return outputs_.described(path, state, name);
             },
-        .left_out = left_out == left_out_.end() ? nullptr : &left_out->second,
+        .left_out =
+            left_out == left_out_.end() || left_out->second.empty() ? nullptr : &left_out->second,
         .module = module,
         .index = index_};
   }

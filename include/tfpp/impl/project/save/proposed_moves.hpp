@@ -3,9 +3,10 @@
 
 #include <tfpp/impl/language/credentials/secret_text.hpp>
 #include <tfpp/impl/project/refactor/move_finder.hpp>
-#include <tfpp/impl/project/save/history.hpp>
+#include <tfpp/impl/project/save/findings.hpp>
 #include <tfpp/impl/project/save/rename_advice.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <map>
 #include <set>
@@ -42,20 +43,30 @@ inline std::vector<ProposedMove> proposals_of(const MoveFinder& finder) {
   for (std::size_t i = 0; i < moves.size(); ++i) {
     if (items[i].empty()) continue;
     ProposedMove& move = out.emplace_back(ProposedMove{std::move(moves[i])});
+    move.only_follows_count = true;
     for (const std::size_t item : items[i]) {
-      move.objects.push_back(movable_address(finder.outcome().matching().before().items[item]));
+      const InventoryItem& own = finder.outcome().matching().before().items[item];
+      move.objects.push_back(movable_address(own));
+      move.only_follows_count &= std::ranges::equal(
+          own.place.steps, finder.outcome().destinations()[item].steps,
+          [](const auto& a, const auto& b) {
+            return a == b || (a.name == b.name && is_first_key(a.key) && is_first_key(b.key));
+          });
       move.changes.merge(changes_with_move(finder.outcome(), item));
     }
   }
   return out;
 }
 
-/// Tells each proposal how to write it in the program.
-inline void add_advice(std::vector<ProposedMove>& moves, const RenameAdvice::MoveAdvice& advice) {
+/// Tells each proposal how to write it in the program. One of a module has its advice already.
+inline void add_advice(std::vector<ProposedMove>& moves) {
   std::map<std::string, LikelyRename> renames;
   for (const ProposedMove& move : moves) renames[move.from] = {move.from, move.to};
-  const RenameAdvice all(std::move(renames), advice);
-  for (ProposedMove& move : moves) move.advice = all.loss_of({move.from}).warning().reason;
+  const RenameAdvice all(std::move(renames));
+  for (ProposedMove& move : moves) {
+    const Loss own = all.advised({move.from});
+    if (move.advice.empty() || !own.scope_advice.empty()) move.advice = own.warning().reason;
+  }
 }
 
 /// Returns a warning for each set of arguments that change in objects which move, whoever wrote the

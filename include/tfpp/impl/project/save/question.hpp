@@ -27,16 +27,21 @@ class Question {
   /// The arguments must outlive this object.
   Question(const SaveFindings& findings, const DeletedFiles& deleted, Answers& answers)
       : deleted_(deleted), answers_(answers) {
-    for (const auto& [root, moves] : findings.proposals) {
-      for (const ProposedMove& move : moves) {
-        if (!answers.accepts(root, move)) moves_.emplace_back(root, &move);
-        // Such an entry has matched, although it accepts nothing.
-        for (const std::string& object : move.objects) answers.losses.covers(root, object);
-      }
-    }
+    for (const auto& [root, moves] : findings.proposals)
+      for (const ProposedMove& move : moves) moves_.push_back({move, root});
     for (const auto& [root, losses] : findings.losses)
       for (const Loss& loss : losses)
-        if (!answers.accepts(root, loss)) losses_.emplace_back(root, &loss);
+        if (loss.needs_answer) losses_.emplace_back(root, &loss);
+    add_doubts();
+    std::erase_if(moves_, [&](const Move& move) {
+      // Such an entry has matched, although it accepts nothing.
+      for (const std::string& object : move.objects) answers.losses.covers(move.root, object);
+      const bool is_accepted = answers.accepts(move.root, move) || move.only_follows_count;
+      return move.is_in_doubt ? answers.names(move.root, move) : is_accepted;
+    });
+    std::erase_if(losses_,
+                  [&](const Lost& one) { return answers.accepts(one.first, *one.second); });
+    list_each_object_once();
   }
 
   [[nodiscard]] bool empty() const noexcept {
@@ -47,43 +52,71 @@ class Question {
   [[nodiscard]] std::vector<std::string> lines() const {
     std::vector<std::string> out;
     out.reserve(moves_.size() + losses_.size() + deleted_.refused().size());
-    for (const Move& move : moves_) out.push_back(shown(line_of(move)));
-    for (const Lost& loss : losses_) out.push_back(shown(line_of(loss, "")));
+    for (const Move& move : moves_) out.push_back(shown(line_of(move, /*with_cpp=*/true)));
+    for (const Lost& loss : losses_) out.push_back(shown(line_of(loss, /*with_cpp=*/true)));
     for (const std::string& path : deleted_.refused())
       out.push_back(shown(path + ": the file would be deleted"));
     return out;
   }
 
-  /// Returns the message. Its last line accepts what it lists.
+  /// Returns the message. It ends with the answers, and has advice in C++ only for a program.
   /// @param earlier The objects of the earlier version; see `NextVersion`.
   /// @param command The command line of this save, or nothing if a program has called it.
   [[nodiscard]] std::string text(const std::set<RootAddress>& earlier,
                                  const std::string& command) const {
-    Entries accept;
+    const bool with_cpp = command.empty();
+    std::vector<std::string> losses;
     std::string out = "nothing was written, because this change needs your answer.\n";
-    if (!moves_.empty()) {
+    if (!moves_.empty())
       out +=
           "These objects seem to be renamed. After a move, the new address takes over the "
           "object's data and secrets:\n" +
-          list_of(move_lines());
-      accept.moves = move_entries(earlier);
-    }
-    if (!losses_.empty())
+          list_of(move_lines(with_cpp));
+    if (!losses_.empty()) {
       out += "Terraform would destroy these objects, or may lose them:\n" +
-             list_of(loss_lines(earlier, accept.losses));
+             list_of(loss_lines(earlier, losses, with_cpp));
+      out += advice_to_transfer(with_cpp);
+    }
     if (!deleted_.refused().empty()) {
       out += "The save would delete these files, whose contents are not in this program:\n" +
-             list_of(deleted_.refused()) + std::string(DeletedFiles::causes) + deleted_.advice();
-      for (const std::string& path : deleted_.refused()) accept.losses.push_back(path);
+             list_of(deleted_.refused()) + std::string(DeletedFiles::causes) +
+             (with_cpp ? deleted_.advice() : "");
+      for (const std::string& path : deleted_.refused()) losses.push_back(path);
     }
-    for (std::string& entry : accept.losses) entry = deleted_.widened(entry);
+    for (std::string& entry : losses) entry = deleted_.widened(entry);
     out += unmatched("moves", answers_.moves) + unmatched("losses", answers_.losses);
-    if (!moves_.empty()) out += advice_to_destroy(accept.losses, command);
-    return joined({out, "To accept all that is listed here, ", instruction(accept, command)});
+    if (moves_.empty())
+      return joined({out, "To accept these losses, ", instruction({.losses = losses}, command)});
+    Entries renamed{move_entries(earlier), losses};
+    Entries different{.losses = losses};
+    for (const Move& move : moves_) {
+      for (const std::string& object : move.objects)
+        different.losses.push_back(RootAddress{move.root, object}.text());
+      for (const Loss* loss : move.losses) {
+        renamed.losses.push_back(entry_of({move.root, loss}));
+        if (!loss->is_in_older_state) different.losses.push_back(renamed.losses.back());
+      }
+    }
+    const auto hidden = std::ranges::find_if(different.losses, [](const std::string& entry) {
+      return without_passwords(entry) != entry;
+    });
+    out +=
+        hidden == different.losses.end()
+            ? "If they are different objects, " + instruction(different, command)
+            : shown(
+                  "If they are different objects, accept the loss of each exact address, such as " +
+                  *hidden);
+    return joined({out, "\nIf they were renamed, ", instruction(renamed, command)});
   }
 
  private:
-  using Move = std::pair<std::string, const ProposedMove*>;
+  struct Move : ProposedMove {
+    std::string root{};
+    /// Whether an object may be lost in spite of the move. No pattern accepts the move then.
+    bool is_in_doubt = false;
+    /// The losses that share its line, but need entries of their own.
+    std::vector<const Loss*> losses{};
+  };
   using Lost = std::pair<std::string, const Loss*>;
 
   struct Entries {
@@ -102,51 +135,104 @@ class Question {
       out += joined({"  ", shown(lines[i]), "\n"});
     if (lines.size() <= most_lines) return out;
     return joined({out, "  and ", std::to_string(lines.size() - most_lines),
-                   " more, which the last line names\n"});
+                   " more, which the answer below names\n"});
   }
 
-  static std::string line_of(const Move& move) {
-    const ProposedMove& own = *move.second;
-    return joined({move.first, ":", own.from, " -> ", own.to, " (", own.reason,
-                   own.changes.empty() ? "" : "; ", changes_text(own.changes), ")", own.advice});
+  /// Accepting the loss of an object would cancel its move, so the move must answer for both.
+  void add_doubts() {
+    std::map<RootAddress, Move*> by_object;
+    for (Move& move : moves_)
+      for (const std::string& object : move.objects) by_object[{move.root, object}] = &move;
+    std::erase_if(losses_, [&](const Lost& one) {
+      const auto move = by_object.find({one.first, one.second->address});
+      if (move == by_object.end() || one.second->is_certain || one.second->is_in_older_state)
+        return false;
+      if (!answers_.accepts(one.first, *one.second)) move->second->is_in_doubt = true;
+      return true;
+    });
   }
 
-  static std::string line_of(const Lost& loss, std::string_view more) {
+  /// A loss of other instances of a block that moves, or of an older state, joins the move's line.
+  void list_each_object_once() {
+    std::map<RootAddress, Move*> by_start;
+    for (Move& move : moves_) by_start[{move.root, move.from}] = &move;
+    std::set<std::string> said;
+    std::erase_if(losses_, [&](const Lost& one) {
+      if (one.second->subject.empty() && !said.insert(entry_of(one)).second) return true;
+      const auto move = by_start.find({one.first, exact_entry_for(one.second->address)});
+      if (move != by_start.end()) move->second->losses.push_back(one.second);
+      return move != by_start.end();
+    });
+  }
+
+  static std::string entry_of(const Lost& one) {
+    const Loss& loss = *one.second;
+    return RootAddress{one.first, loss.exact_address.empty() ? loss.address : loss.exact_address}
+        .text();
+  }
+
+  static std::string doubts_of(const Move& move) {
+    std::string out = move.is_in_doubt ? "; but other values of the variables may still lose it, "
+                                         "so read the plan of each deployment"
+                                       : "";
+    for (const Loss* loss : move.losses) out += "; but " + loss->reason;
+    return out;
+  }
+
+  static std::string line_of(const Move& move, bool with_cpp) {
+    return joined({move.root, ":", move.from, " -> ", move.to, " (", move.reason,
+                   move.changes.empty() ? "" : "; ", changes_text(move.changes), ")",
+                   doubts_of(move), with_cpp ? move.advice : ""});
+  }
+
+  static std::string reason_of(const Loss& loss) {
+    return loss.subject.empty() ? loss.reason : joined({loss.subject, ": ", loss.reason});
+  }
+
+  static std::string line_of(const Lost& loss, bool with_cpp, std::string_view more = {}) {
     const Loss& own = *loss.second;
-    return joined(
-        {RootAddress{loss.first, own.address}.text(), ": ", own.reason, more, own.scope_advice});
+    const std::string plain =
+        own.heir.empty() ? ""
+                         : joined({"; if it was renamed to ", own.heir, ", add a moved block"});
+    return joined({RootAddress{loss.first, own.address}.text(), ": ", reason_of(own), more,
+                   with_cpp ? own.move_advice + own.scope_advice : plain});
   }
 
   /// In a long list, the moves that replace the same words share a line.
-  [[nodiscard]] std::vector<std::string> move_lines() const {
-    std::map<std::pair<std::string, std::string>, std::vector<const Move*>> by_difference;
-    for (const Move& move : moves_)
-      by_difference[replaced_words(move.second->from, move.second->to)].push_back(&move);
+  [[nodiscard]] std::vector<std::string> move_lines(bool with_cpp) const {
+    const auto kind_of = [](const Move& move) {
+      return std::pair(replaced_words(move.from, move.to), doubts_of(move));
+    };
+    std::map<decltype(kind_of(Move())), std::vector<const Move*>> by_difference;
+    for (const Move& move : moves_) by_difference[kind_of(move)].push_back(&move);
     std::vector<std::string> out;
     std::set<std::string> advised;
     for (const Move& move : moves_) {
-      const auto& [words, all] =
-          *by_difference.find(replaced_words(move.second->from, move.second->to));
+      const auto& [kind, all] = *by_difference.find(kind_of(move));
       const bool is_group = moves_.size() >= AddressGroups::least_listed && all.size() > 1;
       if (is_group && all.front() != &move) continue;
-      ProposedMove own = *move.second;
-      if (!advised.insert(own.advice).second) own.advice.clear();
+      Move own = move;
       for (std::size_t i = 0; is_group && i < all.size(); ++i)
-        own.changes.insert(all[i]->second->changes.begin(), all[i]->second->changes.end());
-      const std::string start = joined({words.first, " -> ", words.second, " in ",
+        own.changes.insert(all[i]->changes.begin(), all[i]->changes.end());
+      const std::string start = joined({kind.first.first, " -> ", kind.first.second, " in ",
                                         std::to_string(all.size()), " addresses, such as "});
-      out.push_back((is_group ? start : "") + line_of(Move(move.first, &own)));
+      out.push_back((is_group ? start : "") +
+                    line_of(own, with_cpp && advised.insert(own.advice).second));
     }
     return out;
   }
 
   [[nodiscard]] std::vector<std::string> move_entries(std::set<RootAddress> others) const {
     std::vector<RootAddress> listed;
-    for (const auto& [root, move] : moves_) {
-      listed.push_back({root, move->from});
-      for (const std::string& object : move->objects) others.erase({root, object});
-    }
     std::vector<std::string> out;
+    for (const Move& move : moves_) {
+      if (!move.is_in_doubt) {
+        listed.push_back({move.root, move.from});
+      } else {
+        out.push_back(RootAddress{move.root, move.from}.text());
+      }
+      for (const std::string& object : move.objects) others.erase({move.root, object});
+    }
     for (const AddressGroup& group : AddressGroups::of(listed, {others.begin(), others.end()}))
       out.push_back(group.entry);
     return out;
@@ -170,32 +256,34 @@ class Question {
 
   /// Losses with one reason are grouped by patterns, and those of a renamed scope share a line.
   std::vector<std::string> loss_lines(const std::set<RootAddress>& earlier,
-                                      std::vector<std::string>& entries) const {
-    std::map<std::string_view, std::vector<RootAddress>> by_reason;
+                                      std::vector<std::string>& entries, bool with_cpp) const {
+    std::map<std::string, std::vector<RootAddress>> by_reason;
     std::map<std::string_view, std::size_t> scopes;
     for (const auto& [root, loss] : losses_) {
-      if (loss->exact_address.empty()) by_reason[loss->reason].push_back({root, loss->address});
+      if (loss->exact_address.empty() && loss->heir.empty())
+        by_reason[reason_of(*loss)].push_back({root, loss->address});
       ++scopes[loss->scope_advice];
     }
     std::vector<std::string> out;
     for (const Lost& each : losses_) {
       const Loss& loss = *each.second;
-      if (!loss.exact_address.empty()) {
-        entries.push_back(RootAddress{each.first, loss.exact_address}.text());
-        const std::size_t count =
-            loss.scope_advice.empty() ? 1 : std::exchange(scopes[loss.scope_advice], 0);
+      if (!loss.exact_address.empty() || !loss.heir.empty()) {
+        entries.push_back(entry_of(each));
+        const std::size_t count = !with_cpp || loss.scope_advice.empty()
+                                      ? 1
+                                      : std::exchange(scopes[loss.scope_advice], 0);
         const std::string more = joined({" (and ", std::to_string(count - 1), " more objects)"});
-        if (count != 0) out.push_back(line_of(each, count == 1 ? "" : more));
+        if (count != 0) out.push_back(line_of(each, with_cpp, count == 1 ? "" : more));
         continue;
       }
-      const std::vector<RootAddress> listed = std::exchange(by_reason[loss.reason], {});
+      const std::vector<RootAddress> listed = std::exchange(by_reason[reason_of(loss)], {});
       std::set<RootAddress> others;
       if (listed.size() >= AddressGroups::least_listed) others = earlier;
       for (const RootAddress& one : listed) others.erase(one);
       for (const AddressGroup& group : AddressGroups::of(listed, {others.begin(), others.end()})) {
         entries.push_back(group.entry);
         out.push_back(joined({group.members.size() == 1 ? group.entry : summary_of(group, listed),
-                              ": ", loss.reason}));
+                              ": ", reason_of(loss)}));
       }
     }
     return out;
@@ -208,23 +296,20 @@ class Question {
     return shown(joined({"These accepted ", kind, " matched nothing: ", listed(entries)})) + '\n';
   }
 
-  /// No pattern gives up an object that has a move, so a long list gets only an example.
-  [[nodiscard]] std::string advice_to_destroy(std::vector<std::string> entries,
-                                              const std::string& command) const {
-    constexpr std::size_t most_objects = 24;
-    std::set<std::string> objects;
-    for (const auto& [root, move] : moves_)
-      for (const std::string& object : move->objects) objects.insert(joined({root, ":", object}));
-    const auto is_hidden = [](const std::string& one) { return without_passwords(one) != one; };
-    if (objects.size() > most_objects || std::ranges::any_of(objects, is_hidden))
-      return shown(
-                 joined({"To destroy an object instead of moving it, accept the loss of its exact "
-                         "address, such as ",
-                         *objects.begin()})) +
-             '\n';
-    entries.insert(entries.begin(), objects.begin(), objects.end());
-    return joined({"To destroy the objects that seem to be renamed, instead of moving them, ",
-                   instruction({.losses = std::move(entries)}, command), "\n"});
+  /// Says how to keep an object that goes to another root, or returns nothing.
+  [[nodiscard]] std::string advice_to_transfer(bool with_cpp) const {
+    const auto found = std::ranges::find_if(
+        losses_, [](const Lost& one) { return !one.second->heir_root.empty(); });
+    if (found == losses_.end()) return {};
+    const std::string block = cpp_literal(block_address_of(found->second->address));
+    return shown(joined({"To keep an object that goes to another root module, add ",
+                         with_cpp ? joined({"Removed(", block, ").destroy(false)"})
+                                  : "a removed block with destroy = false",
+                         " to ", found->first, ", and an ", with_cpp ? "Import" : "import block",
+                         " to ", found->second->heir_root,
+                         ". If it cannot be imported, or is one of several instances, accept its "
+                         "loss, and move it with terraform state mv before you apply."})) +
+           '\n';
   }
 
   static std::string instruction(const Entries& entries, const std::string& command) {
@@ -250,7 +335,7 @@ class Question {
   }
 
   const DeletedFiles& deleted_;
-  const Answers& answers_;
+  Answers& answers_;
   std::vector<Move> moves_{};
   std::vector<Lost> losses_{};
 };

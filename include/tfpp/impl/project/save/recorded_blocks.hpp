@@ -6,6 +6,7 @@
 #include <tfpp/impl/project/refactor/folder_entries.hpp>
 #include <tfpp/value.hpp>
 
+#include <cstddef>
 #include <map>
 #include <memory>
 #include <optional>
@@ -22,10 +23,22 @@ using ByRoot = std::map<std::string, T>;
 
 /// The digest of a block. It changes with the block's addresses, and with all that decides them.
 struct BlockDigest {
-  /// Empty if a save has changed the block without a comparison.
+  static constexpr std::size_t instance_size = 8;
+
+  /// Empty if a save has changed the block without a comparison. A shorter digest of each instance
+  /// follows after a space, unless the only one is the start of the block's digest.
   std::string digest{};
   /// The variable files that have entered the digest, as `-var-file` would name them.
   std::vector<std::string> files{};
+
+  /// Returns the digests of the instances. For a block of a manifest that lacks them, the result
+  /// matches only if the block has one instance.
+  [[nodiscard]] std::vector<std::string> instances() const {
+    std::vector<std::string> out;
+    for (std::size_t at = 0; (at = digest.find(' ', at + 1)) != std::string::npos;)
+      out.push_back(digest.substr(at + 1, instance_size));
+    return out.empty() ? std::vector{digest.substr(0, instance_size)} : out;
+  }
 
   friend bool operator==(const BlockDigest&, const BlockDigest&) = default;
 };

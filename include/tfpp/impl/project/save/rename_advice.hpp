@@ -2,29 +2,42 @@
 #pragma once
 
 #include <tfpp/impl/project/refactor/likely_renames.hpp>
-#include <tfpp/impl/project/save/history.hpp>
+#include <tfpp/impl/project/save/findings.hpp>
 #include <tfpp/impl/project/save/move_advice.hpp>
 
 #include <cstddef>
-#include <functional>
 #include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace tfpp::detail {
+
+/// Pairs the blocks that are `gone` with `added` ones of their type. Only their names are known.
+inline std::map<std::string, LikelyRename> renames_by_name(std::vector<std::string> gone,
+                                                           const std::vector<std::string>& added) {
+  const std::size_t count = gone.size();
+  std::vector<std::string> blocks = std::move(gone);
+  blocks.insert(blocks.end(), added.begin(), added.end());
+  std::vector<RenameCandidate> all;
+  for (const std::string& block : blocks) {
+    const std::size_t name = block.rfind('.') + 1;
+    all.push_back({all.size() >= count, block.substr(0, name), block.substr(name)});
+  }
+  std::map<std::string, LikelyRename> out;
+  for (const auto& [from, to] : clear_renames(std::move(all), [](std::size_t, WordHashes&) {}))
+    out[blocks[from]] = {blocks[from], blocks[to]};
+  return out;
+}
 
 /// Words the likely renames of one root, with one line for those that a renamed scope explains.
 class RenameAdvice {
  public:
-  /// Returns the advice to add the move from one address to another.
-  using MoveAdvice = std::function<std::string(const std::string&, const std::string&)>;
-
-  explicit RenameAdvice(std::map<std::string, LikelyRename> renames,
-                        MoveAdvice advice = advice_to_move)
-      : renames_(std::move(renames)), advice_(std::move(advice)) {
+  explicit RenameAdvice(std::map<std::string, LikelyRename> renames)
+      : renames_(std::move(renames)) {
     std::map<Scopes, std::set<std::string>> blocks;
     for (const auto& [address, rename] : renames_)
       if (const auto scopes = scopes_of(rename)) blocks[*scopes].insert(block_address_of(address));
@@ -44,27 +57,18 @@ class RenameAdvice {
     }
   }
 
-  /// Returns the rename of the old item at `address`, or null.
-  [[nodiscard]] const LikelyRename* find(const std::string& address) const {
-    const auto found = renames_.find(address);
-    return found == renames_.end() ? nullptr : &found->second;
-  }
-
-  [[nodiscard]] std::string for_move(const std::string& from, const std::string& to) const {
-    return advice_(from, to);
-  }
-
-  /// Returns the loss of `object`, with advice if it seems to have been renamed.
-  [[nodiscard]] Loss loss_of(const MoveWarning& object) const {
-    Loss out{object.address, object.reason};
-    const LikelyRename* const rename = find(object.address);
-    if (rename == nullptr) return out;
+  /// Returns `out` with advice, if its object seems to have been renamed.
+  [[nodiscard]] Loss advised(Loss out) const {
+    const auto found = renames_.find(out.address);
+    if (found == renames_.end()) return out;
+    const LikelyRename* const rename = &found->second;
+    out.heir = rename->to;
     if (!rename->to.empty()) out.exact_address = rename->from;
     if (const auto own = scopes_of(*rename); own && scopes_.contains(own->first)) {
       out.scope_advice = joined({"; if its scope was renamed, add project.move_scope(\"",
                                  own->first, "\", \"", own->second, "\")"});
     } else if (!rename->to.empty()) {
-      out.reason += for_move(rename->from, rename->to);
+      out.move_advice = advice_to_move(rename->from, rename->to);
     } else {
       out.reason += "; it may have become";
       for (const std::string& one : rename->candidates)
@@ -108,7 +112,6 @@ class RenameAdvice {
   }
 
   std::map<std::string, LikelyRename> renames_;
-  MoveAdvice advice_;
   /// The new name of each scope that explains several renames, and contradicts none.
   std::map<std::string, std::string> scopes_{};
 };

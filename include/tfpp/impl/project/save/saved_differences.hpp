@@ -36,7 +36,7 @@ inline bool means_the_same(const Document& built, const std::string& path, const
 /// @pre The project is laid over a folder.
 inline std::set<std::string> saved_differences(Assembly assembly) {
   const HandWrittenFiles& folder = *assembly.hand_written();
-  std::set<std::string> folders(assembly.order().begin(), assembly.order().end());
+  std::set<std::string> folders = assembly.folders_for_moves();
   for (const RecordedMove& move : folder.manifest().history.moves)
     if (folders.contains(move.root)) assembly.add_move(move);
   folders.insert(assembly.modules().begin(), assembly.modules().end());

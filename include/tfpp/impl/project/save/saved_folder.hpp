@@ -49,12 +49,12 @@ class SavedFolder {
     if (manifest_.is_pending) {
       undo_interrupted_save();
     } else {
-      committed_.files = manifest_.files;
+      committed_ = manifest_;
     }
     take_over_originals();
     hand_back(assembly.handed_back());
-    for (const std::string& root : assembly.order())
-      if (!is_mixed() && !next_.contains(path_in(root, moved_file))) adopt_moves(root, version);
+    for (const std::string& path : assembly.folders_for_moves())
+      if (!is_mixed() && !next_.contains(path_in(path, moved_file))) adopt_moves(path, version);
     spare_sources(next_);
     if (has_foreign_files()) adopt_scope_moves();
   }
@@ -118,6 +118,12 @@ class SavedFolder {
   [[nodiscard]] const History& history() const noexcept { return manifest_.history; }
   /// Returns the manifest. It accepts the files of an interrupted save too.
   [[nodiscard]] const Manifest& manifest() const noexcept { return manifest_; }
+  /// Returns the manifest of the last complete save.
+  [[nodiscard]] const Manifest& committed() const noexcept { return committed_; }
+  /// Returns whether the generated files may differ from those that the digests describe.
+  [[nodiscard]] bool is_merged_or_edited() const {
+    return committed_.is_merged() || has_foreign_files();
+  }
   /// Returns whether an interrupted save left no journal, as those of 0.2 and 0.3 did. The manifest
   /// then has the moves of that save, and the files are of no single version.
   [[nodiscard]] bool is_mixed() const noexcept { return manifest_.is_pending && former_.empty(); }
@@ -301,8 +307,8 @@ class SavedFolder {
         manifest_.files.try_emplace(path_in(each, moved_scopes_file));
   }
 
-  /// Takes the moves that only a root's `moved.tf.json` has into the history. If a save on another
-  /// branch wrote them, the file does not count as edited.
+  /// Takes the moves that only a folder's `moved.tf.json` has into the history. If a save on
+  /// another branch wrote them, the file does not count as edited.
   void adopt_moves(const std::string& root, unsigned version) {
     const std::string path = path_in(root, moved_file);
     std::optional<FileText> found = committed_text(path);
@@ -382,7 +388,6 @@ class SavedFolder {
   FileContents next_;
   mutable std::optional<bool> has_foreign_files_{};
   Manifest manifest_;
-  /// Has the files of the last complete save.
   Manifest committed_{};
   std::map<std::string, std::optional<FileText>> former_{};
   std::set<std::string> spared_{};

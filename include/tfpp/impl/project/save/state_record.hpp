@@ -5,6 +5,7 @@
 #include <tfpp/impl/project/save/state_succession.hpp>
 
 #include <string>
+#include <vector>
 
 /// Records which states the generated roots use, so that the next save notices a change.
 namespace tfpp::detail {
@@ -17,26 +18,29 @@ inline std::string changed_outside_file(const StateDigests& earlier,
   return {};
 }
 
-/// Returns `History::states` after a save, and the states that may be left behind.
-inline Recorded<ByRoot<StateDigests>> record_states(ProjectChange& change,
-                                                    const StateSuccession& succession,
-                                                    const SavedFolder& saved) {
-  const History& history = saved.history();
-  Recorded<ByRoot<StateDigests>> out{.findings = succession.doubts()};
+/// Returns `History::states` after a save, and adds the states that may be left behind to `losses`.
+inline ByRoot<StateDigests> record_states(ProjectChange& change, const StateSuccession& succession,
+                                          const History& history,
+                                          ByRoot<std::vector<Loss>>& losses) {
+  ByRoot<StateDigests> out;
+  succession.add_losses(losses);
   for (const auto& [root, now] : change.after().roots()) {
     const std::string& former = succession.former_path_of(root);
     StateDigests earlier = entry_of(history.states, former);
     const bool is_readable = change.after().files().load(root) || earlier.empty();
-    out.record[root] = is_readable ? now.digests : earlier;
-    earlier.merge(entry_of(change.before().roots(), former).digests);
+    out[root] = is_readable ? now.digests : earlier;
+    const StateDigests until_now = entry_of(change.before().roots(), former).digests;
+    earlier.insert(until_now.begin(), until_now.end());
     // A file that awaited a new root in its folder was never meant for this one.
     std::erase_if(earlier,
                   [&](const StateDigest& one) { return change.after().is_in_root(one.file); });
     if (const std::string file = changed_outside_file(earlier, now); !file.empty()) {
-      out.findings.moves[root].unknown.push_back(
-          {joined({"the state of ", root, " with ", file}),
-           "that file is in no root, and is missing or names another state now; if this root uses "
-           "it, read the plan"});
+      losses[root].push_back(
+          {.address = std::string(state_address),
+           .reason = "that file is in no root, and is missing or names another state now; if this "
+                     "root uses it, read the plan",
+           .subject = joined({"the state of ", root, " with ", file}),
+           .needs_answer = !changed_outside_file(until_now, now).empty()});
     }
   }
   return out;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/refactor/suggestions.hpp>
+#include <tfpp/impl/project/save/findings.hpp>
 #include <tfpp/impl/project/save/project_version.hpp>
 #include <tfpp/impl/project/states/workspace_index.hpp>
 
@@ -65,16 +65,8 @@ class StateSuccession {
   /// Returns the hand-written roots whose folders or states a generated root now has.
   [[nodiscard]] const std::vector<std::string>& taken_over() const noexcept { return taken_over_; }
 
-  /// Returns the states that are left behind, or that pass to a root which was compared with
-  /// another.
-  [[nodiscard]] SaveFindings doubts() const {
-    SaveFindings out;
-    ByRoot<MoveSuggestions>& found = out.moves;
-    const auto ask = [&](const std::string& root) {
-      const MoveWarning& last = found[root].unknown.back();
-      out.losses[root].push_back(
-          {std::string(state_address), joined({last.address, ": ", last.reason})});
-    };
+  /// Adds the states that are left behind, or that pass to a root which was compared with another.
+  void add_losses(ByRoot<std::vector<Loss>>& out) const {
     // By state: where the roots that use it keep their other workspaces.
     std::map<std::string, std::set<std::string>> in_use;
     std::map<std::string, const StatePlaces*> heirs;
@@ -85,19 +77,19 @@ class StateSuccession {
         in_use[name_of(place, root)].insert(place.workspaces);
       for (const std::string& other : earlier_users_of(state.places)) {
         if (other == former) continue;
-        found[root].unknown.push_back(
-            {"the state of " + other,
-             joined({root, " uses it now, but was compared with ", former, "; read the plan"})});
-        ask(root);
+        out[root].push_back(
+            {std::string(state_address),
+             joined({root, " uses it now, but was compared with ", former, "; read the plan"}),
+             "the state of " + other});
       }
     }
     for (const auto& [root, place] : new_places_) {
       const std::string owner = by_place_.contains(place.key) ? "" : owner_of(place, root);
       if (owner.empty()) continue;
-      found[root].unknown.push_back(
-          {owner, joined({root,
-                          " uses its location now; objects there that no file declared before this "
-                          "save get no moves and may be destroyed, so read the plan"})});
+      out[root].push_back(Loss::note(
+          owner, joined({root,
+                         " uses its location now; objects there that no file declared before this "
+                         "save get no moves and may be destroyed, so read the plan"})));
     }
     for (const auto& [root, earlier] : before_) {
       const auto heir = heirs.find(root);
@@ -110,15 +102,13 @@ class StateSuccession {
             (user->second.contains(place.workspaces) ||
              (place.workspaces == earlier.unused_workspaces && !may_use_workspaces(root))))
           continue;
-        found[root].unknown.push_back(left_behind(root, file, is_kept));
         // Whoever has edited a backend by hand has decided already.
         const StatePlace* const today = find(earlier_version_.roots().at(root).places, file);
-        if (!after_.contains(root) ||
-            (today != nullptr && today->key == place.key && today->workspaces == place.workspaces))
-          ask(root);
+        out[root].emplace_back(left_behind(root, file, is_kept)).needs_answer =
+            !after_.contains(root) ||
+            (today != nullptr && today->key == place.key && today->workspaces == place.workspaces);
       }
     }
-    return out;
   }
 
  private:
@@ -271,18 +261,19 @@ class StateSuccession {
                                [&](const auto& entry) { return entry.second.key == place.key; });
   }
 
-  [[nodiscard]] MoveWarning left_behind(const std::string& root, const std::string& file,
-                                        bool only_workspaces) const {
+  [[nodiscard]] Loss left_behind(const std::string& root, const std::string& file,
+                                 bool only_workspaces) const {
     const auto heir = after_.find(root);
     const std::string_view cause = heir == after_.end() ? "no root is known to use it now"
                                    : file.empty() || heir->second.files.own.contains(file)
                                        ? "its backend settings have changed"
                                        : "that file is missing here, and may have been removed";
-    return {joined({"the state of ", only_workspaces ? "any other workspace of " : "", root,
-                    file.empty() ? "" : " with ", file}),
+    return {std::string(state_address),
             joined({cause,
                     ", so it may be left behind with its objects; read the plan, and if it is, "
-                    "move it or destroy them with the previous version"})};
+                    "move it or destroy them with the previous version"}),
+            joined({"the state of ", only_workspaces ? "any other workspace of " : "", root,
+                    file.empty() ? "" : " with ", file})};
   }
 
   ProjectVersion& earlier_version_;

@@ -1,23 +1,24 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/project/refactor/move_finder.hpp>
-#include <tfpp/impl/project/refactor/possible_losses.hpp>
 #include <tfpp/impl/project/save/lost_objects.hpp>
 #include <tfpp/impl/project/save/move_advice.hpp>
 #include <tfpp/impl/project/save/project_change.hpp>
+#include <tfpp/impl/project/save/root_comparison.hpp>
+#include <tfpp/impl/project/save/skipped_versions.hpp>
 #include <tfpp/impl/project/save/state_record.hpp>
 
 #include <algorithm>
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace tfpp::detail {
 
-/// What a save may cost the roots in its folder that are not the project's. They get no moves, but
-/// may use its modules, files and outputs.
+/// What a save may cost the roots in its folder that are not the project's. They get no moves of
+/// their own, but may use its modules, files and outputs.
 class UnmanagedLosses {
  public:
   /// @param change Must outlive this object, as must `saved`.
@@ -29,45 +30,52 @@ class UnmanagedLosses {
   }
 
   /// Returns what a root may lose.
-  std::vector<Loss> losses_of(const std::string& root) {
+  /// @param deleted Gets the objects that it loses.
+  std::vector<Loss> losses_of(const std::string& root, const ProjectOptions& options,
+                              Deletions& deleted) {
     std::vector<Loss> out;
-    if (!change_.changes_files() || is_new(root) || !after_.files().load(root)) return out;
+    std::erase_if(deleted, [&](const auto& one) { return one.second < options.moves.drop_before; });
+    if (!change_.changes_files() || is_new(root)) return out;
+    const RootVersion last = before_.root(root);
+    const RootVersion next = after_.root(root);
+    if (!*next.directory) return out;
     if (changes_state(root))
       out.push_back({std::string(state_address),
                      "its backend settings have changed, so its state may be left behind"});
+    // If someone has deleted the earlier files, any object in the new ones may replace a lost one.
+    if (!*last.directory ||
+        (lacks_earlier_ &&
+         !LostObjects(next, last, {}, PossibleLosses::State::single).losses.empty()))
+      out.push_back({{},
+                     "its earlier version is incomplete or has errors, so it may lose objects; "
+                     "read its plan"});
+    if (!*last.directory) return out;
+    Answers answers(options);
+    const RootComparison found(last, next, root, answers);
+    for (const MoveWarning& file : found.finder().outcome().skipped_files())
+      out.push_back({{}, file.reason, file.address});
+    const PastMoves past{.written = found.before.declarations().moves};
+    for (const Loss& loss :
+         SkippedVersions(last, next, found.before, found.after, past, deleted, {}).losses)
+      out.push_back(loss);
     std::vector<ProjectVersion*> versions{&before_};
     for (ProjectVersion& side : change_.sides()) versions.push_back(&side);
     std::set<std::string> said;
     for (ProjectVersion* version : versions) {
       if (!version->files().load(root)) continue;
       const LostObjects objects(
-          version->root(root), after_.root(root), {},
+          version->root(root), next, {},
           version == &before_ ? PossibleLosses::State::single : PossibleLosses::State::merged);
-      for (const MoveWarning& object : objects.at_risk) {
-        if (!said.insert(object.address).second) continue;
-        Loss& loss = out.emplace_back(Loss{object.address, object.reason});
-        const auto rename = objects.renames.find(object.address);
-        if (rename == objects.renames.end()) continue;
-        loss.reason += advice_for(root, rename->second);
-        if (!rename->second.to.empty()) loss.exact_address = rename->second.from;
+      for (Loss loss : objects.losses) {
+        if (!said.insert(loss.address).second) continue;
+        if (loss.is_certain) deleted[exact_entry_for(loss.address)] = version_of_new_moves(options);
+        const auto rename = objects.renames.find(loss.address);
+        if (rename != objects.renames.end() && !found.given_up.contains(rename->second.from))
+          add_advice(root, rename->second, loss);
+        out.push_back(std::move(loss));
       }
     }
     return out;
-  }
-
-  /// Says what the save may cost a root, or returns nothing.
-  std::string harm_to(const std::string& root) {
-    if (!change_.changes_files() || is_new(root)) return {};
-    if (changes_state(root)) return "its state";
-    const RootVersion last = before_.root(root);
-    const RootVersion next = after_.root(root);
-    if (!*next.directory) return {};
-    if (!*last.directory) return "objects";
-    const std::vector<std::string> blocks = at_risk(last, next);
-    if (!blocks.empty()) return listed(blocks);
-    // If someone has deleted the earlier files, any object in the new ones may replace a lost one.
-    if (lacks_earlier_ && !at_risk(next, last).empty()) return "objects";
-    return drops_history(last, next) ? "objects that a dropped moved or removed block kept" : "";
   }
 
  private:
@@ -81,10 +89,12 @@ class UnmanagedLosses {
            });
   }
 
-  std::string advice_for(const std::string& root, const LikelyRename& rename) {
+  void add_advice(const std::string& root, const LikelyRename& rename, Loss& loss) {
     const std::optional<MoveInModule> move = MoveInModule::parse(rename.from, rename.to, root);
-    if (!move) return advice_to_move(rename.from, "");
-    return move->innermost(after_.files()).advice();
+    if (!move) return;
+    loss.heir = rename.to;
+    loss.move_advice = move->innermost(after_.files()).advice();
+    loss.exact_address = rename.from;
   }
 
   /// Returns whether a file that the save creates may replace one that someone has deleted.
@@ -99,34 +109,6 @@ class UnmanagedLosses {
   bool is_new(const std::string& root) {
     return saved_.with_own_files({root}).files.empty() && !before_.was_used_by_hand(root) &&
            !before_.state_of(root).has_local_state() && !saved_.has_generated_in(root);
-  }
-
-  static std::vector<std::string> at_risk(const RootVersion& from, const RootVersion& to) {
-    const Inventory before(from);
-    const Inventory after(to);
-    const MoveFinder finder(before, after, {.by_content = false});
-    const MoveSuggestions known{.lost = finder.suggestions().lost};
-    std::vector<std::string> out;
-    out.reserve(known.lost.size());
-    for (const MoveWarning& object : known.lost) out.push_back(object.address);
-    const PossibleLosses possible(from, to);
-    for (const PossibleLosses::Entry* entry : possible.missing_from(known))
-      if (entry->risk != PossibleLosses::Risk::forgotten) out.push_back(entry->item.address);
-    for (const MoveWarning& file : finder.outcome().skipped_files())
-      out.push_back(joined({"objects of ", file.address, " (read only for an OpenTofu target)"}));
-    return out;
-  }
-
-  static bool drops_history(const RootVersion& from, const RootVersion& to) {
-    const Deployment any;
-    const Inventory before(from, &any);
-    const Inventory after(to, &any);
-    const auto lacks_one = []<class T>(const std::vector<T>& earlier, const std::vector<T>& later) {
-      const std::set<T> kept(later.begin(), later.end());
-      return std::ranges::any_of(earlier, [&](const T& one) { return !kept.contains(one); });
-    };
-    return lacks_one(before.declarations().moves, after.declarations().moves) ||
-           lacks_one(before.declarations().forgets, after.declarations().forgets);
   }
 
   ProjectChange& change_;

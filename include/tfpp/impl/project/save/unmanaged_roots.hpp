@@ -40,16 +40,21 @@ class FolderRoots {
   std::vector<RootBackend> backends_{};
 };
 
-/// Finds the hand-written roots and the files for `-backend-config`, and warns of what a save may
-/// do to them.
+/// Finds the hand-written roots and the files for `-backend-config`, and what a save may do to
+/// them.
 class UnmanagedRoots {
  public:
   /// The arguments must outlive this object.
+  /// @param history Gets the states and the deletions of those roots.
   UnmanagedRoots(const Assembly& assembly, const FolderRoots& roots, const FileContents& next,
-                 const SavedFolder& saved, const ProjectOptions& options)
+                 const SavedFolder& saved, const ProjectOptions& options, History& history,
+                 SaveFindings& findings)
       : assembly_(assembly),
         next_(next),
         saved_(saved),
+        options_(options),
+        history_(history),
+        findings_(findings),
         target_(options.write.target),
         generated_(assembly.order().begin(), assembly.order().end()) {
     for (const RootBackend& backend : roots.backends())
@@ -57,23 +62,24 @@ class UnmanagedRoots {
     for (const auto& [path, content] : next)
       if (is_backend_file(path)) all_states_.add_file(path, content.text.str());
     find_other_folders(covered_roots());
+  }
+  UnmanagedRoots(const UnmanagedRoots&) = delete;
+  UnmanagedRoots& operator=(const UnmanagedRoots&) = delete;
+
+  /// Call this once the later version has the moves of the modules.
+  void run() {
     try {
       if (!others_.empty()) compare();
     } catch (const Error& error) {
-      warn(joined({"the hand-written roots cannot be compared: ", error.what()}));
+      findings_.losses["."].push_back({{}, error.what(), "the hand-written roots"});
     }
     protect_uncalled_modules();
-    warn_of_departures();
+    add_departures();
     const std::vector<std::string> shared = all_states_.warnings();
     for (const std::string& path : all_states_.unread())
       if (!is_in_any(path, hidden_)) warn_of_unread(path);
     for (const std::string& warning : shared) warn(warning);
   }
-  UnmanagedRoots(const UnmanagedRoots&) = delete;
-  UnmanagedRoots& operator=(const UnmanagedRoots&) = delete;
-
-  /// The next `History::hand_written`, and the warnings.
-  [[nodiscard]] const Recorded<ByRoot<StateDigests>>& result() const noexcept { return out_; }
 
   /// Returns both versions of the folder. A save that changes nothing may need neither.
   ProjectChange& change() {
@@ -85,7 +91,7 @@ class UnmanagedRoots {
   }
 
  private:
-  void warn(std::string text) { out_.findings.warnings.push_back(std::move(text)); }
+  void warn(std::string text) { findings_.warnings.push_back(std::move(text)); }
 
   /// @param place That of the first error, if it is known.
   void warn_of_unread(const std::string& path, const std::string& place = {}) {
@@ -138,7 +144,7 @@ class UnmanagedRoots {
       if (backend.block() || saved_.has_local_state_in(path))
         all_states_.add_uncovered_root(backend);
     }
-    std::erase_if(out_.record,
+    std::erase_if(history_.hand_written,
                   [&](const auto& root) { return !saved_.has_generated_in(root.first); });
     return {coverage.roots.begin(), coverage.roots.end()};
   }
@@ -170,7 +176,12 @@ class UnmanagedRoots {
 
   void compare() {
     ProjectVersion& after = change().after();
-    for (const auto& [folder, place] : change().damaged()) warn_of_unread(folder, place);
+    for (const auto& [folder, place] : change().damaged()) {
+      warn_of_unread(folder, place);
+      if (change().changes_any(assembly_.with_called({folder})))
+        findings_.losses[folder].push_back(
+            {{}, "it has errors, and generated files that it uses change; read its plan"});
+    }
     for (const std::string& root : after.hand_written())
       all_states_.add_root(
           states_.emplace_back(after.files().load(root).partial(), target_, root).backend(),
@@ -182,12 +193,7 @@ class UnmanagedRoots {
     for (const std::string& root : after.hand_written()) change().before().files().load(root);
     UnmanagedLosses roots(change(), next_, saved_);
     for (const std::string& root : after.hand_written()) {
-      const std::string_view kind =
-          assembly_.has_module(root) ? "the deployed root " : "the hand-written root ";
-      if (const std::string harm = roots.harm_to(root); !harm.empty())
-        warn(joined({kind, root, " may lose ", harm,
-                     ", because generated files change; it gets no moves, so read its plan"}));
-      out_.findings.losses[root] = roots.losses_of(root);
+      add_losses(root, roots);
       if (after.files().is_called(root) && !change().before().files().is_called(root) &&
           !saved_.manifest().files.empty() && change().before().state_of(root).is_evident())
         warn(joined({"the root ", root,
@@ -207,33 +213,42 @@ class UnmanagedRoots {
       return change().before().files().is_called(path) || !saved_.has_generated_in(path);
     });
     for (const std::string& path : uncalled)
-      if (!out_.findings.losses.contains(path))
-        out_.findings.losses[path] = modules.losses_of(path);
+      if (!change().after().hand_written().contains(path)) add_losses(path, modules);
+  }
+
+  void add_losses(const std::string& root, UnmanagedLosses& roots) {
+    for (Loss& loss : roots.losses_of(root, options_, history_.deleted[root]))
+      findings_.losses[root].push_back(std::move(loss));
+    if (history_.deleted[root].empty()) history_.deleted.erase(root);
   }
 
   void record_states(const std::string& root) {
     const ProjectVersion::State now = change().after().state_of(root);
     // A checkout may lack a file of settings.
-    for (const StateDigest& one : std::exchange(out_.record[root], now.digests))
+    for (const StateDigest& one : std::exchange(history_.hand_written[root], now.digests))
       if (std::ranges::count(now.digests, one.file, &StateDigest::file) == 0)
-        out_.record[root].insert(one);
+        history_.hand_written[root].insert(one);
   }
 
   /// Finds the roots that the project has copied or written as loose files, and now drops or calls.
-  void warn_of_departures() {
+  void add_departures() {
     for (const auto& [root, states] : saved_.history().hand_written) {
       if (all_states_.has_root(root) || !saved_.has_generated_in(root)) continue;
-      out_.record.erase(root);
-      warn(
-          joined({"the hand-written root ", root,
-                  " is no root after this save, so its state may be left behind, or pass to a root "
-                  "that lacks some of its objects; read the plan of that state"}));
+      history_.hand_written.erase(root);
+      findings_.losses[root].push_back(
+          {std::string(state_address),
+           "it is no root after this save, so its state may be left behind, or pass to a root "
+           "that lacks some of its objects; read the plan of that state",
+           "the hand-written root " + root});
     }
   }
 
   const Assembly& assembly_;
   const FileContents& next_;
   const SavedFolder& saved_;
+  const ProjectOptions& options_;
+  History& history_;
+  SaveFindings& findings_;
   std::optional<Target> target_;
   std::set<std::string> generated_;
   /// The other folders that may be roots.
@@ -245,7 +260,6 @@ class UnmanagedRoots {
   std::optional<ProjectChange> change_{};
   std::list<RootState> states_{};
   FolderStates all_states_{saved_.folder()};
-  Recorded<ByRoot<StateDigests>> out_{saved_.history().hand_written};
 };
 
 }  // namespace tfpp::detail

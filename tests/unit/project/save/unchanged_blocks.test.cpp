@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: BSL-1.0
+// A project can be saved again, whatever its unchanged blocks read.
+#include "support/preconditions.hpp"
+#include "support/scratch_directory.hpp"
+#include <tfpp/project.hpp>
+#include <tfpp/tfpp.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+#include <cstddef>
+#include <filesystem>
+#include <string>
+
+namespace unchanged_blocks_tests {
+
+using namespace tfpp;
+namespace fs = std::filesystem;
+
+/// Saves a root, adds an output, and returns the error of the second save. Returns nothing if
+/// Terraform could not load the root either.
+std::string error_after_an_addition(const Root& root, std::size_t& count) {
+  const tfpp_test::ScratchDirectory out;
+  if (Project().add(root).save(out.path()).moves["prod"].diagnostics.has_errors()) return {};
+  ++count;
+  try {
+    Project().add(Root(root).file("zz_added.tf", "output zz_added { value = 1 }")).save(out.path());
+    return {};
+  } catch (const Error& error) {
+    return error.what();
+  }
+}
+
+BOOST_AUTO_TEST_SUITE(unchanged_blocks)
+
+BOOST_AUTO_TEST_CASE(a_repeated_block_may_read_built_in_names_and_iterators) {
+  std::size_t count = 0;
+  for (const std::string name : {"action", "data", "ephemeral", "provider", "terraform"}) {
+    const std::string block = "resource t_a a {\ncount = 2\nname = local.name\ndynamic " + name +
+                              " {\nfor_each = [path.module]\ncontent { type = " + name +
+                              ".value }\n}\n}\n";
+    const Root root = Root("prod").file(
+        "main.tf", block +
+                       "locals { name = terraform.workspace }\n"
+                       "module m {\nsource = \"a/b/c\"\nname = terraform.workspace\n}");
+    BOOST_TEST(error_after_an_addition(root, count) == "", name);
+  }
+  BOOST_TEST(count == 5U);
+}
+
+BOOST_AUTO_TEST_CASE(the_output_of_each_example_can_be_saved_twice) {
+  std::size_t count = 0;
+  for (const fs::directory_entry& entry :
+       fs::recursive_directory_iterator(fs::path(TFPP_TESTS) / "../examples/expected"))
+    if (entry.is_directory())
+      BOOST_TEST(error_after_an_addition(Root("prod").copy(".", entry.path()), count) == "",
+                 entry.path());
+  BOOST_TEST(count >= 12U);
+}
+
+BOOST_AUTO_TEST_CASE(each_public_module_can_be_saved_twice,
+                     *tfpp_test::needs_collected_configurations()) {
+  std::size_t count = 0;
+  for (const fs::directory_entry& entry :
+       fs::directory_iterator(tfpp_test::collected_configurations("corpus/tfjson")))
+    if (entry.path().extension() == ".json")
+      BOOST_TEST(
+          error_after_an_addition(Root("prod").copy("main.tf.json", entry.path()), count) == "",
+          entry.path());
+  BOOST_TEST_MESSAGE(count << " modules were saved twice");
+  BOOST_TEST(count >= 100U);
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace unchanged_blocks_tests
