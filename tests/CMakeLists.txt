@@ -135,7 +135,7 @@ tfpp_add_test(laws_judged CONFORMANCE RANDOM)
 # terraform/judges.sh runs these two again with other versions of Terraform and with OpenTofu.
 tfpp_add_test(functions_judged CONFORMANCE RANDOM)
 target_sources(tfpp_functions_judged_tests PRIVATE support/call_judge.cpp support/console_text.cpp)
-tfpp_add_test(runner_judged JUDGED)
+tfpp_add_test(runner_judged JUDGED RANDOM)
 
 # Start the slow tests first.
 set_tests_properties(check expr_judged files_judged laws_judged load project PROPERTIES COST 30)

@@ -61,7 +61,7 @@ tfpp_assign(functions_judged
   terraform/conformance/functions/)
 tfpp_assign(runner_judged
   terraform/runner/
-  support/terraform)
+  laws/histories support/terraform)
 tfpp_assign(tool
   command/ unit/document/typed/
   laws/secrets unit/document/built_in unit/document/required_providers)
