@@ -296,7 +296,7 @@ BOOST_AUTO_TEST_CASE(a_state_that_skips_a_version_loses_no_object_without_notice
       const Root root = Root("app")
                             .file("main.tf", variable + text)
                             .file("m/main.tf", "resource terraform_data r {}");
-      return Project().add(root).save(out.path(), tfpp_test::accepting_all()).moves["app"];
+      return tfpp_test::save_with_answers(Project().add(root), out.path()).moves["app"];
     };
     save(with_text(block, '@', "a"));
     const std::string renamed = with_text(block, '@', "b");
@@ -367,7 +367,7 @@ BOOST_AUTO_TEST_CASE(a_removed_block_keeps_its_object_as_long_as_its_module_move
                   "resource terraform_data k { input = 1 }\n"
                   "removed {\nfrom = terraform_data.a\nlifecycle { destroy = false }\n}")
             .file("n/main.tf", "resource terraform_data other {}");
-    return Project().add(root).save(out.path(), tfpp_test::accepting_all()).moves["app"];
+    return tfpp_test::save_with_answers(Project().add(root), out.path()).moves["app"];
   };
   save(call("x", "m"));
   const MoveSuggestions renamed = save(call("y", "m"));

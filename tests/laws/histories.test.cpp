@@ -17,6 +17,7 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstdint>
@@ -24,6 +25,7 @@
 #include <filesystem>
 #include <format>
 #include <map>
+#include <ranges>
 #include <set>
 #include <string>
 #include <utility>
@@ -144,6 +146,17 @@ class History {
     const std::string kind = is_real ? "merges" : "merges into an unchanged branch";
     ++record_.tally[kind];
     if (was_asked) ++record_.tally[kind + " that asked"];
+    if (!is_real || !keeps_all_of(ours) || !keeps_all_of(theirs)) return;
+    ++record_.tally["harmless merges"];
+    if (was_asked) ++record_.tally["harmless merges that asked"];
+  }
+
+  /// Returns whether the latest version has every object of an earlier one.
+  [[nodiscard]] bool keeps_all_of(std::size_t earlier) const {
+    const auto kept = std::views::values(record_.versions.back().objects);
+    return std::ranges::all_of(
+        std::views::values(record_.versions[earlier].objects),
+        [&](const std::string& name) { return std::ranges::contains(kept, name); });
   }
 
   /// Saves and commits. Returns whether the save asked a question.
@@ -217,9 +230,9 @@ BOOST_AUTO_TEST_CASE(a_team_loses_only_the_objects_whose_loss_it_accepted,
   for (const auto& [event, times] : tally) BOOST_TEST_MESSAGE(std::format("{:6} {}", times, event));
   BOOST_TEST_MESSAGE(
       std::format("In {} histories, {} of {} harmless saves asked a question, and {} of {} saves "
-                  "after a merge.",
+                  "after a harmless merge.",
                   count, tally["harmless saves that asked"], tally["harmless saves"],
-                  tally["merges that asked"], tally["merges"]));
+                  tally["harmless merges that asked"], tally["harmless merges"]));
   if (chosen.empty()) expect_coverage(tally, count);
 }
 

@@ -75,7 +75,7 @@ class Ancestry {
 
   /// Splits the name `app/o3-o7` into `app/o3` for the call and `o7` for the resource.
   static std::string part_of(const std::string& name, std::size_t step) {
-    return step == 0 ? name.substr(0, name.find('-')) : name.substr(name.find('-') + 1);
+    return step == 0 ? call_of(name) : name.substr(name.find('-') + 1);
   }
 
   static void add_labels(const Objects& objects, Labels& labels) {

@@ -46,6 +46,7 @@ class Environments {
       if (!applied_.contains(stage) || record_.descends(applied_.at(stage), number)) continue;
       const Version& between = record_.versions[number];
       skipped.accepted.insert(between.accepted.begin(), between.accepted.end());
+      skipped.blocked.insert(between.blocked.begin(), between.blocked.end());
       skipped.released.insert(between.released.begin(), between.released.end());
       ++count;
     }
@@ -93,7 +94,9 @@ class Environments {
     ++record_.tally[std::format("objects {}", fate)];
     const std::string event = std::format("{} at {} is {} in {}", before.name,
                                           before.address.text(), fate, name_of(stage));
-    if (skipped.accepted.contains(before.name) ||
+    const auto is_blocked = [&](const Address& block) { return block.covers(before.address); };
+    if (std::ranges::any_of(skipped.blocked, is_blocked) ||
+        skipped.accepted.contains(before.name) || skipped.accepted.contains(call_of(before.name)) ||
         (is_forgotten && skipped.released.contains(before.name))) {
       record_.note("", event);
     } else {

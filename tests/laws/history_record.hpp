@@ -20,6 +20,9 @@ using Tally = std::map<std::string, std::size_t>;
 
 using Names = std::set<std::string>;
 
+/// Returns the name of the module instance in `app/o3-o7`, which is `app/o3`.
+inline std::string call_of(const std::string& name) { return name.substr(0, name.find('-')); }
+
 /// A commit, with what the user accepted in its save.
 struct Version {
   Program program{};
@@ -29,6 +32,8 @@ struct Version {
   std::set<std::size_t> lineage{};
   tfpp_test::Files files{};
   Names accepted{};  ///< the objects that Terraform may destroy
+  /// The blocks whose move may be blocked. That includes the instances that another branch adds.
+  std::set<Address> blocked{};
   Names released{};  ///< the objects that Terraform may forget
 };
 

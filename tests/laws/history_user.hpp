@@ -110,6 +110,12 @@ class User {
 
   void accept(const Names& names) { version_.accepted.insert(names.begin(), names.end()); }
 
+  /// An answer that names a module instance also covers what other branches add to the module.
+  void accept_whole_modules(const Finding& finding) {
+    if (finding.address.steps.empty() || !finding.address.steps.back().is_call()) return;
+    for (const std::string& name : objects_of(finding)) accept({call_of(name)});
+  }
+
   /// A loss may share objects with a move in two ways. It may name a part that does not move along,
   /// or it may use `[*]` for the other instances of a block of which one instance moves.
   void check_each_object_is_listed_once(const std::vector<Finding>& findings) {
@@ -164,6 +170,7 @@ class User {
       (is_renamed ? accepted_moves_ : rejected_moves_).push_back(move);
       if (!is_renamed || move.has_doubt) {
         accept(objects_of(move));
+        if (is_renamed) accept_whole_modules(move);
       } else {
         kept.merge(renamed_by(move));
       }
@@ -194,10 +201,16 @@ class User {
       if (!is_listed)
         loss.concerns_old_states =
             std::ranges::any_of(question.findings, &Finding::concerns_old_states);
+      if (loss.concerns_old_states && loss.entry != loss.old_entry() && !has_caught_up) {
+        Address block = loss.address;
+        block.steps.back().key.clear();
+        version_.blocked.insert(block);
+      }
       Names lost = objects_of(loss);
       if (!loss.concerns_old_states && loss.entry == loss.old_entry())
         std::erase_if(lost, [&](const std::string& name) { return kept.contains(name); });
       accept(lost);
+      if (loss.entry == loss.old_entry()) accept_whole_modules(loss);
     }
     const auto is_doubted = [](const Finding& move) { return move.is_example && move.has_doubt; };
     if (std::ranges::none_of(question.findings, is_doubted)) return;

@@ -47,7 +47,7 @@ std::size_t text_keys_in(const std::string& address) {
 }
 
 bool is_about_older_states(const MoveWarning& object) {
-  return object.reason.ends_with("has applied the previous version");
+  return object.reason.ends_with("skips versions may lose it");
 }
 
 /// A root that holds many independent refactorings.

@@ -147,7 +147,8 @@ BOOST_AUTO_TEST_CASE(a_manifest_with_a_merge_conflict_stops_a_save) {
   out.write({{".tfpp-manifest.json", "<<<<<<< ours\n{}\n=======\n{}\n>>>>>>> theirs\n"}});
   BOOST_TEST(rejects([&] { return one_resource("a").save(out.path()); },
                      {"merge conflict", "keep the moves of both"}));
-  BOOST_TEST(files_in(out.path()).size() == 1U);
+  BOOST_TEST(files_in(out.path()).size() == 2U);
+  BOOST_TEST(files_in(out.path())[".tfpp-merge"] == files_in(out.path())[".tfpp-manifest.json"]);
 }
 
 BOOST_AUTO_TEST_CASE(reject_what_cannot_be_saved) {

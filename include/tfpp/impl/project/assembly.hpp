@@ -357,7 +357,8 @@ class Assembly {
 
   /// Reserves a path and its directories. Some file systems ignore case, so this does too.
   void claim(const std::string& path) {
-    if (const std::string name = folded_path(path); name == manifest_file || name == journal_file)
+    if (const std::string name = folded_path(path);
+        name == manifest_file || name == journal_file || name == merge_file)
       fail({"a project cannot have a file named ", path, "; tfpp writes it"});
     for (std::size_t end = 0; end != std::string::npos;) {
       end = path.find('/', end + 1);

@@ -25,6 +25,8 @@ inline constexpr std::string_view shared_outputs_file = "shared_outputs.tf.json"
 inline constexpr std::string_view moved_scopes_file = "moved_scopes.tf.json";
 inline constexpr std::string_view moved_file = "moved.tf.json";
 inline constexpr std::string_view journal_file = ".tfpp-journal";
+/// A copy of a manifest with a merge conflict, which the save after the merge reads and removes.
+inline constexpr std::string_view merge_file = ".tfpp-merge";
 
 /// The bytes of a file in a project.
 struct FileContent {

@@ -63,8 +63,9 @@ struct Merge {
     out.write(files);
   }
 
-  void expect_both_states_kept(const Project& merged) const {
-    const SaveReport report = merged.save(out.path(), strict());
+  void expect_both_states_kept(const Project& merged,
+                               const ProjectOptions& options = strict()) const {
+    const SaveReport report = merged.save(out.path(), options);
     const LoadedDirectory saved = load_directory(out.path() / "r");
     BOOST_TEST(checks_clean(saved));
     BOOST_TEST(keeps_addresses(load_directory(ours.path() / "r"), saved), report);
@@ -144,7 +145,13 @@ BOOST_AUTO_TEST_CASE(lines_that_git_put_under_another_name_do_not_join_two_objec
 }}}}
 )"}});
   BOOST_TEST(rejects([&] { return theirs.save(git.out.path(), strict()); }, {"r:t_a.cache: "}));
-  git.expect_both_states_kept(version({{"db", 2}, {"redis", 9}}));
+  // Their branch might really have a cache of its own, which the move would give away.
+  const Project merged = version({{"db", 2}, {"redis", 9}});
+  ProjectOptions answered = strict();
+  BOOST_TEST(rejects([&] { return merged.save(git.out.path(), answered); },
+                     {"r:t_a.cache->t_a.redis: a merged branch has it"}));
+  answered.accepted_losses = {"r:t_a.cache->t_a.redis"};
+  git.expect_both_states_kept(merged, answered);
 }
 
 BOOST_AUTO_TEST_CASE(a_rename_meets_a_change_of_the_keys) {

@@ -6,6 +6,7 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <cstddef>
 #include <filesystem>
 #include <string>
 #include <vector>
@@ -44,6 +45,18 @@ BOOST_AUTO_TEST_CASE(a_key_that_the_other_branch_has_added_needs_no_answer) {
   BOOST_TEST(tenants({"a", "b"}, inside).save(top.path()).moves.empty());
 }
 
+BOOST_AUTO_TEST_CASE(a_default_that_the_other_branch_has_changed_counts_by_its_keys) {
+  const auto version = [](const Texts& keys) {
+    return Project().add(Root("prod").add(Variable("v").default_(keys),
+                                          Resource("t_db", "db").for_each(fn::toset(var("v")))));
+  };
+  save(version({"a"}));
+  take(*this, version({"a", "b"}), "prod/main.tf.json");
+  save(version({"a", "b"}));
+  take(*this, version({"b"}), "prod/main.tf.json");
+  settle(version({"b"}), {"prod:t_db.db: "});
+}
+
 BOOST_AUTO_TEST_CASE(an_instance_that_the_other_branch_has_dropped_is_asked_about) {
   const Project merged = tenants({"a", "b"}, with(Resource("t_db", "db").count(1)));
   save(tenants({"a", "b"}, with(Resource("t_db", "db").count(2))));
@@ -51,11 +64,28 @@ BOOST_AUTO_TEST_CASE(an_instance_that_the_other_branch_has_dropped_is_asked_abou
   settle(merged, {"prod:module.m.t_db.db: "});
 }
 
-BOOST_AUTO_TEST_CASE(a_new_instance_of_a_module_is_asked_about_what_the_others_have_lost) {
+BOOST_AUTO_TEST_CASE(the_instances_of_the_other_branch_count_after_its_manifest_is_discarded) {
+  const std::string manifest = ".tfpp-manifest.json";
+  const SavedProject theirs;
+  theirs.save(tenants({"a", "b"}, with(Resource("t_db", "db"))));
   save(tenants({"a"}, with(Resource("t_db", "db"))));
   save(tenants({"a"}, {}), tfpp_test::accepting_all());
+  const std::string ours = tfpp_test::read_file(top.path() / manifest);
+  const auto meet_conflict = [&] {
+    top.write(
+        {{manifest, "<<<<<<< ours\n" + ours + "=======\n" +
+                        tfpp_test::read_file(theirs.top.path() / manifest) + ">>>>>>> theirs\n"}});
+    BOOST_TEST(tfpp_test::rejects([&] { tenants({"a", "b"}, {}).save(top.path()); },
+                                  {"git checkout --ours"}));
+    top.write({{manifest, ours}});
+  };
+  // The first merge is aborted.
+  meet_conflict();
+  save(tenants({"a"}, {}));
+  meet_conflict();
   take(*this, tenants({"a", "b"}, {}), "prod/main.tf.json");
-  settle(tenants({"a", "b"}, {}), {R"(prod:module.m["b"].t_db.db: a merged branch)"});
+  settle(tenants({"a", "b"}, {}), {"prod:module.m.t_db.db: a merged branch"});
+  BOOST_TEST(!std::filesystem::exists(top.path() / ".tfpp-merge"));
 }
 
 BOOST_AUTO_TEST_CASE(an_entry_that_the_other_branch_has_appended_under_count_is_asked_about) {
@@ -79,6 +109,21 @@ BOOST_AUTO_TEST_CASE(a_deleted_generated_file_hides_no_dropped_key) {
   save(keyed({"a", "b", "c"}));
   std::filesystem::remove(top.path() / "prod/main.tf.json");
   settle(keyed({"a", "c"}), {"prod:t_user.u: "});
+}
+
+BOOST_AUTO_TEST_CASE(both_objects_count_if_git_keeps_one_name_twice) {
+  const auto numbered = [](const Texts& owners) {
+    Root root("prod");
+    for (std::size_t i = 0; i < owners.size(); ++i)
+      root.add(Resource("t_db", "db_" + std::to_string(i)).set("owner", owners[i]));
+    return Project().add(root);
+  };
+  save(numbered({"ours"}));
+  top.write({{"prod/main.tf.json", R"({"resource": [{"t_db": {"db_0": {"owner": "ours"}}},
+                                                    {"t_db": {"db_0": {"owner": "theirs"}}}]})"}});
+  BOOST_TEST(tfpp_test::rejects(
+      [&] { return numbered({"ours", "theirs"}).save(top.path(), {.overwrite_edits = true}); },
+      {"prod:t_db.db_0: a merged branch has it, but its address now belongs to another object"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

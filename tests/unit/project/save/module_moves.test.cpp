@@ -127,6 +127,33 @@ BOOST_AUTO_TEST_CASE(the_innermost_module_gets_the_move_while_its_call_is_rename
   BOOST_TEST(moves("prod") == "");
 }
 
+BOOST_AUTO_TEST_CASE(a_rename_that_comes_with_a_shift_of_the_instances_is_recorded_in_the_root) {
+  const auto version = [](const char* name, const Texts& owners) {
+    return Project().add(
+        LocalModule("m").add(Variable("owner"), Resource("t_db", name).set("owner", var("owner"))),
+        Root("prod").add(Locals({{"owners", owners}}),
+                         Module("m")
+                             .source("../m")
+                             .count(fn::length(local("owners")))
+                             .set("owner", expr("local.owners[count.index]"))));
+  };
+  save(version("a", {"x", "y"}));
+  settle(version("b", {"new", "x", "y"}), {"prod:module.m[0].t_db.a -> module.m[1].t_db.b"});
+  BOOST_TEST(moves("m") == "");
+}
+
+BOOST_AUTO_TEST_CASE(the_answer_for_different_objects_covers_the_keys_of_every_deployment) {
+  const auto version = [](const char* name) {
+    return Project().add(
+        LocalModule("m").add(database(name).count(2)),
+        Root("prod").add(Variable("keys").default_(Texts{"x"}),
+                         Module("m").source("../m").for_each(fn::toset(var("keys")))));
+  };
+  save(version("a"));
+  save(version("b"), tfpp_test::answer_for_different_objects(asked(version("b"))));
+  BOOST_TEST(moves("m") + moves("prod") == "");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace module_moves_tests

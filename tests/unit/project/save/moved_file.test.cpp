@@ -101,7 +101,7 @@ BOOST_AUTO_TEST_CASE(a_loss_that_comes_with_a_merge_is_blamed_on_the_other_branc
   const Project merged = Project().add(Root("r").add(Resource("t_a", "a").set("n", 1)));
   ours.write({{"r/main.tf.json", to_json(merged.root("r").document())}});
   BOOST_TEST(tfpp_test::rejects([&] { return merged.save(ours.path(), strict(true)); },
-                                {"r:t_a.b: another branch has deleted it"}));
+                                {"r:t_a.b: a merged branch has it"}));
   ProjectOptions accepting = strict(true);
   accepting.accepted_losses = {"r:t_a.b"};
   merged.save(ours.path(), accepting);

@@ -456,13 +456,14 @@ BOOST_AUTO_TEST_CASE(a_trigger_counts_unless_its_own_changes_are_ignored) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(a_number_in_a_source_is_a_version_only_if_it_has_a_dot) {
+BOOST_AUTO_TEST_CASE(only_a_dotted_number_before_the_subdirectory_of_a_source_is_a_version) {
   const auto from = [](const std::string& rest) {
     return prod(Module("db").source("git::https://example.com/" + rest));
   };
   save(from("m-1.2.git//pg14?ref=v1"));
   save(from("m-1.10.git//pg14?ref=v2"));
-  settle(from("m-1.10.git//pg15?ref=v2"), {"prod:module.db"});
+  for (const char* other : {"//pg15", "//mysql5.7", "//mysql8.0"})
+    settle(from(std::string("m-1.10.git") + other), {"prod:module.db"});
 }
 
 BOOST_AUTO_TEST_CASE(an_object_that_goes_to_another_root_is_told_how_to_keep_it) {
@@ -496,6 +497,26 @@ BOOST_AUTO_TEST_CASE(a_hand_written_block_that_joins_the_program_under_a_new_nam
   save(prod(database("orders")), answer_to(question));
   BOOST_TEST(says(moves(), {"t_db.db", "t_db.orders"}));
   BOOST_TEST(prod(database("orders")).is_current(top.path()));
+}
+
+BOOST_AUTO_TEST_CASE(a_hand_written_block_whose_keys_or_root_change_is_asked_about_without_a_move) {
+  top.write({{"prod/hand.tf", "resource t_db db {}"}});
+  save(prod());
+  top.write({{"prod/hand.tf", ""}});
+  const std::string question = asked(prod(database("all").for_each(List{"a"})));
+  BOOST_TEST((says(question, {"prod:t_db.db: "}) && !says(question, {"accepted_moves"})), question);
+  BOOST_TEST(says(asked(prod().add(Root("data").add(database("db")))),
+                  {"prod:t_db.db: ", "data gains it"}));
+}
+
+BOOST_AUTO_TEST_CASE(the_answer_names_a_module_instance_that_is_lost_as_a_whole) {
+  const auto tenants = [](const Texts& keys) {
+    return prod(Module("m").source("../m").for_each(keys))
+        .add(LocalModule("m").add(database("a"), database("b", 2)));
+  };
+  save(tenants({"x", "y"}));
+  settle(tenants({"x"}),
+         {R"(module.m["y"].t_db.a)", R"-(.accepted_losses = {R"(prod:module.m["y"])"})-"});
 }
 
 BOOST_AUTO_TEST_SUITE_END()

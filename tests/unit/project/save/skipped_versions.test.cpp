@@ -66,7 +66,7 @@ BOOST_AUTO_TEST_CASE(the_answer_to_a_deletion_does_not_accept_a_later_move_to_it
   save(in_root(database("db", 1), database("next", 2)));
   save(in_root(database("next", 2)), options);
   const std::string question = asked(in_root(database("db", 2)), options);
-  BOOST_TEST_REQUIRE(says(question, {"prod:terraform_data.next: "}));
+  BOOST_TEST_REQUIRE(says(question, {"prod:terraform_data.next->terraform_data.db: "}));
   save(in_root(database("db", 2)), tfpp_test::answer_to(question, options));
   BOOST_TEST(says(moves(), {"terraform_data.next", "terraform_data.db"}));
 }
@@ -100,7 +100,17 @@ BOOST_AUTO_TEST_CASE(a_hand_written_block_at_an_earlier_address_stops_a_save_tha
   save(in_root(database("db", 1)));
   save(in_root(database("old", 1)), tfpp_test::accepting_moves());
   top.write({{"prod/hand.tf", "resource terraform_data db {}"}});
-  settle(in_root(database("old", 1)), {"prod:terraform_data.db: its move"});
+  settle(in_root(database("old", 1)), {"prod:terraform_data.db->terraform_data.old: its move"});
+}
+
+BOOST_AUTO_TEST_CASE(a_move_in_a_module_to_an_address_that_an_older_state_fills_is_asked_about) {
+  const auto keyed = [](const char* name) { return database(name, 2).count(2); };
+  save(in_module(with(database("a", 1), keyed("b"))));
+  save(in_module(with(database("c", 1), keyed("b"))), tfpp_test::accepting_moves());
+  const Project next = in_module(with(database("c", 1), keyed("a")));
+  BOOST_TEST(says(asked(next, tfpp_test::accepting_all()),
+                  {"prod:module.m.terraform_data.b[0]->module.m.terraform_data.a[0]: "}));
+  settle(next, {"once every state has applied the previous version"});
 }
 
 BOOST_AUTO_TEST_SUITE_END()

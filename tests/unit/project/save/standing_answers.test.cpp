@@ -87,6 +87,28 @@ BOOST_AUTO_TEST_CASE(new_keys_for_several_tenants_or_for_the_only_one_need_an_ex
   BOOST_TEST(says(asked(tenants({"t-acme"}), losing("module.tenant")), {"renamed"}));
 }
 
+BOOST_AUTO_TEST_CASE(no_pattern_accepts_a_possible_rename_for_which_no_move_is_proposed) {
+  const auto version = [](const std::string& keys, const Texts& blocks) {
+    LocalModule module("tenant");
+    for (const std::string& name : blocks) module.add(Resource("t_db", name));
+    return Project().add(
+        module,
+        Root("prod").add(Variable("n").default_(List{}),
+                         Module("tenant").source("../tenant").for_each(fn::toset(expr(keys)))));
+  };
+  for (const char* keys : {"var.n", R"(["a", "b"])"}) {
+    const SavedProject own;
+    own.save(version(keys, {"db"}));
+    BOOST_TEST(says(own.asked(version(keys, {"primary", "replica"}), losing("module.tenant")),
+                    {"t_db.db"}),
+               keys);
+    own.save(version(keys, {}), {.accepted_losses = {"module.tenant", "tenant"}});
+  }
+  save(version(R"(["a", "b"])", {"db"}));
+  BOOST_TEST(says(asked(version(R"(["A", "B"])", {"db"}), losing("module.tenant")), {"t_db.db"}));
+  save(version("[]", {"db"}), losing("module.tenant"));
+}
+
 BOOST_AUTO_TEST_CASE(between_two_patterns_the_move_wins) {
   save(tenants({"acme", "bolt"}));
   save(tenants({"acme", "corn"}),

@@ -71,7 +71,7 @@ class BlockContents : private VersionFolders, protected InstanceTree {
       if (site().owner != nullptr && !site().owner->list.is_known &&
           reference.text() == root_word(AddressKind::each) &&
           ReferenceSteps(reference)[1] == "value")
-        return {contents_.any_element(*site().owner), 1};
+        return {contents_.any_element(*site().owner, ReferenceSteps(reference)[2]), 1};
       if (!is_workspace(reference) || contents_.workspace().empty())
         return InstanceScope::value_of(reference);
       contents_.reads_workspace_ = true;
@@ -107,7 +107,8 @@ class BlockContents : private VersionFolders, protected InstanceTree {
   /// Returns the workspace that is assumed, or nothing if it may be any.
   [[nodiscard]] virtual std::string_view workspace() const noexcept = 0;
   /// Returns `each.value` in a block whose instances are unknown.
-  virtual EvaluatedValue any_element(BlockInstances& block) = 0;
+  /// @param member The only attribute of it that is read, or nothing.
+  virtual EvaluatedValue any_element(BlockInstances& block, std::string_view member) = 0;
   /// Returns whether a description so far has needed that workspace.
   [[nodiscard]] bool reads_workspace() const noexcept { return reads_workspace_; }
 

@@ -32,7 +32,7 @@ inline bool is_tool_data(std::string_view name) noexcept {
   return (is_from_init(name) && name != dependency_lock_file) || name.starts_with(".#") ||
          grammar::has_word(
              ".DS_Store .git .hg .svn .terragrunt-cache .tfpp-journal .tfpp-manifest.json "
-             ".tfpp-schemas",
+             ".tfpp-merge .tfpp-schemas",
              name);
 }
 

@@ -40,7 +40,6 @@ class KeyDescriptions {
 
   /// Returns a description of the keys, or of the whole value if it cannot tell them apart.
   std::string of(const EvaluatedValue& all, int depth = 0) {
-    constexpr int deepest = 8;
     std::string out = text_of_(all);
     if (const auto known = known_.find(out); known != known_.end()) return known->second;
     if (all.has_content() && grammar::has_keys(all.kind())) {
@@ -56,7 +55,25 @@ class KeyDescriptions {
     return out;
   }
 
+  /// Describes the attribute `name` of all elements, or else the whole value.
+  std::string members_of(const EvaluatedValue& all, const std::string& name, int depth = 0) {
+    std::string out = attributes_of(all, {name});
+    const auto source = sources_.find(out);
+    if (source == sources_.end() || depth == deepest) return out;
+    with_syntax_of(source->second.first, false, [&](const SyntaxTree& tree) {
+      if (tree.root().kind() != SyntaxKind::conditional) return;
+      out.clear();
+      for (const SyntaxNode part : tree.root())
+        out += joined(
+            {"(", members_of(value_of(printed(tree, part), source->second.second), name, depth + 1),
+             ")"});
+    });
+    return out;
+  }
+
  private:
+  static constexpr int deepest = 8;
+
   /// Returns nothing for an expression whose values may decide its keys.
   std::string keys_in(const SyntaxTree& tree, const Site& site, int depth) {
     const SyntaxNode root = tree.root();
@@ -64,8 +81,8 @@ class KeyDescriptions {
     std::vector<std::string> texts;
     for (const SyntaxNode part : root) {
       parts.push_back(part);
-      texts.emplace_back(part.kind() == SyntaxKind::name ? part.text()
-                                                         : printed(tree, part).view());
+      texts.push_back(part.kind() == SyntaxKind::name ? std::string(part.text())
+                                                      : printed(tree, part));
     }
     const auto keys = [&](std::size_t i) { return of(value_of(texts[i], site), depth); };
     if (root.kind() == SyntaxKind::conditional)
@@ -107,10 +124,10 @@ class KeyDescriptions {
     }));
   }
 
-  static text::ShortText printed(const SyntaxTree& tree, const SyntaxNode& node) {
+  static std::string printed(const SyntaxTree& tree, const SyntaxNode& node) {
     text::ShortText out;
     SyntaxPrinter<text::ShortText>(out, tree).print(node);
-    return out;
+    return std::string(out.view());
   }
 
   EvaluatedValue value_of(const std::string& source, const Site& site) {

@@ -38,7 +38,7 @@ class MoveFinder {
     std::set<std::string> given_up{};
     /// If set, it says whether the loss of the object at an address is accepted.
     std::function<bool(const std::string&)> may_be_lost{};
-    /// The destinations that the caller has decided, by the index of the old item.
+    /// The destinations that are already decided, by the index of the old item.
     std::vector<Destination> decided{};
   };
 

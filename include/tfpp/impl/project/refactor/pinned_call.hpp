@@ -19,18 +19,19 @@ inline bool is_release_tag(std::string_view ref) {
   return shape == "v0.0" || shape.contains("0.0.0");
 }
 
-/// Returns the source of a remote module without its query and its dotted version numbers. So
-/// `vpc-1.2.zip` and `vpc-1.3.zip` are one module, but `//pg14` and `//pg15` are two.
+/// Returns the source of a remote module without its query, and without the dotted version numbers
+/// before its subdirectory. So `vpc-1.2.zip` and `vpc-1.3.zip` are one module, but `//pg14` and
+/// `//pg15` are two.
 inline std::string without_version(std::string_view source) {
   source = source.substr(0, source.find('?'));
   std::string out;
-  while (!source.empty()) {
+  while (!source.empty() && (!source.starts_with("//") || out.ends_with(':'))) {
     const std::size_t size = (std::min)(source.find_first_not_of("0123456789."), source.size());
     const std::string_view part = source.substr(0, (std::max)(size, 1UZ));
     if (part.find('.', 1) >= part.size() - 1) out += part;
     source.remove_prefix(part.size());
   }
-  return out;
+  return out += source;
 }
 
 /// Returns whether a module call names one version of its source: an exact `version`, or a `ref`

@@ -53,6 +53,8 @@ class PossibleLosses {
   struct Entry {
     InventoryItem item{};
     Risk risk = Risk::none;
+    /// The outermost module instance around it that is gone, or nothing.
+    std::string module{};
 
     /// Returns whether a save asks before it takes this risk.
     [[nodiscard]] bool may_be_lost() const noexcept { return risk >= Risk::changed; }
@@ -65,8 +67,8 @@ class PossibleLosses {
       if (risk == Risk::unseen)
         return "its instances depend on a file or another root that is not part of the comparison; "
                "the save of a project compares those too";
-      return "what decides its instances has changed, and depends on values that only a deployment "
-             "has; read the plan of each";
+      return "what decides its instances or its trigger has changed, and depends on values that "
+             "only a deployment has; read the plan of each";
     }
   };
 
@@ -118,8 +120,7 @@ class PossibleLosses {
     for (const auto& [address, entry] : entries_) {
       const std::string block = entry.item.place.without_keys().text();
       if (entry.risk != Risk::none && !said.contains(block) &&
-          !lost.contains(entry.risk == Risk::changed || entry.risk == Risk::arguments ? address
-                                                                                      : block))
+          !lost.contains(entry.risk >= Risk::arguments ? address : block))
         out.push_back(&entry);
     }
     return out;
@@ -293,7 +294,13 @@ class PossibleLosses {
         if (call != declared.end() && !is_local_source(call->second->source()))
           risk = risk_between(item, *call->second, /*is_known_module=*/true);
       }
-      note(item, risk);
+      Entry& entry = note(item, risk);
+      for (std::size_t size = item.place.steps.size() - 1; risk >= Risk::changed && size != 0;
+           --size) {
+        const InstanceAddress module = prefix_of(item.place, size);
+        if (!after.declarations().may_declare(graph.destination_of(module)))
+          entry.module = module.text();
+      }
     }
     return before.variables();
   }
@@ -327,9 +334,10 @@ class PossibleLosses {
     return {after.declarations(), std::move(moves)};
   }
 
-  void note(const InventoryItem& item, Risk risk) {
+  Entry& note(const InventoryItem& item, Risk risk) {
     Entry& entry = entries_.try_emplace(item.address, Entry{item}).first->second;
     entry.risk = (std::max)(entry.risk, risk);
+    return entry;
   }
 
   /// Returns whether two items call one remote module, in any versions.

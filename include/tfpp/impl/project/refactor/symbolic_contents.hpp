@@ -78,11 +78,14 @@ class SymbolicContents : protected BlockContents {
 
   /// The keys of a block say nothing about its values, which may decide a trigger or the instances
   /// in a module. A recorded description has the whole `for_each` already.
-  EvaluatedValue any_element(BlockInstances& block) final {
+  EvaluatedValue any_element(BlockInstances& block, std::string_view member) final {
     if (!is_open() || is_recorded()) return {};
-    return remembered(block, "[value]", [this, &block] {
-      return ValueSymbol::described("one of " + repetition_of(block.module, block.block));
-    });
+    return remembered(
+        block, joined({"[value]", member}), [this, &block, name = std::string(member)] {
+          Scope scope(*this, block.module.site(block.block));
+          return ValueSymbol::described(
+              "one of " + keys_.members_of(value_of(block.block.get("for_each"), scope), name));
+        });
   }
 
   EvaluatedValue value_of(const ValueReader& value, Scope& scope) override {

@@ -8,7 +8,6 @@
 #include <optional>
 #include <set>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -96,9 +95,5 @@ inline void drop_expired(std::vector<RecordedMove>& moves, const ProjectOptions&
   std::erase_if(moves,
                 [&](const RecordedMove& move) { return move.version < options.moves.drop_before; });
 }
-
-/// Continues the reason for a loss that a merge has brought.
-inline constexpr std::string_view accept_again =
-    "; a loss that the other branch accepted must be accepted for this save too";
 
 }  // namespace tfpp::detail

@@ -55,7 +55,7 @@ class AcceptedEntry {
     const std::string_view rest = std::string_view(given_).substr(start_);
     if (rest == "*" || (rest == address && !rest.empty())) return true;
     if (!address.contains('.')) return false;
-    const std::string named = without_open_keys(address);
+    const std::string named = exact_entry_for(address);
     const std::optional<InstanceAddress> parsed = InstanceAddress::parse(named);
     const std::string_view last = parsed ? std::string_view(parsed->steps.back().name) : named;
     return pattern_.selects(named, last.substr(0, last.rfind('.')));
@@ -87,23 +87,6 @@ class AcceptedEntry {
       if (is_quoted && (c == '*' || c == '?')) out += '\\';
       out += c;
       if (c == '\\' && i + 1 < pattern.size()) out += pattern[++i];
-      if (c == '"') is_quoted = !is_quoted;
-    }
-    return out;
-  }
-
-  /// An entry without a key covers an object whose key only a deployment knows.
-  static std::string without_open_keys(const std::string& address) {
-    std::string out;
-    bool is_quoted = false;
-    for (std::size_t i = 0; i < address.size(); ++i) {
-      if (!is_quoted && address.compare(i, 3, "[*]") == 0) {
-        i += 2;
-        continue;
-      }
-      const char c = address[i];
-      out += c;
-      if (c == '\\' && i + 1 < address.size()) out += address[++i];
       if (c == '"') is_quoted = !is_quoted;
     }
     return out;
@@ -206,9 +189,8 @@ struct Answers {
 
   bool accepts(const std::string& root, const Loss& loss) {
     const bool is_covered = losses.covers(root, loss.address);
-    // A pattern for some objects may be older than this change, but `*` means every loss.
     if (loss.exact_address.empty() ||
-        (!loss.heir_root.empty() && losses.exact_in(root).contains("*")))
+        (loss.is_covered_by_star && losses.exact_in(root).contains("*")))
       return is_covered;
     return losses.covers(root, loss.exact_address) &&
            losses.exact_in(root).contains(loss.exact_address);

@@ -95,8 +95,8 @@ class RootDigester {
              (changes_secrets && !other.unrecordable.empty() ? " changed" : "");
     };
     usual_ = described(open_);
-    for (auto& [block, usual] : usual_)
-      out_.blocks[block] = {.open = usual.digest, .instances = std::move(usual.instances)};
+    for (const auto& [block, usual] : usual_) out_.blocks[block].open = usual.digest;
+    add_usual_instances();
     if (!deciding_.empty()) add_variable_files();
     for (const std::string& file : std::set(remote_files)) {
       remote_file = file;
@@ -111,6 +111,19 @@ class RootDigester {
     for (const auto& [block, found] : reads_secret ? described(open_) : Descriptions())
       note_secret(block, found);
     return std::move(out_);
+  }
+
+  /// A default counts by the instances that it gives, so that it may gain a key.
+  void add_usual_instances() {
+    Deployment with_defaults{.is_recorded = true};
+    for (const std::string& name : deciding_)
+      if (!open_.tags[name].empty()) with_defaults.values[name] = version_.default_of(name);
+    const bool has_defaults = !with_defaults.values.empty() && !output_;
+    const Descriptions open = has_defaults ? described({.is_recorded = true}) : Descriptions();
+    for (const auto& [block, own] : has_defaults ? open : usual_) add_instances(block, own, "");
+    for (const auto& [block, own] : has_defaults ? described(with_defaults) : Descriptions())
+      if (open.contains(block) && own.digest != open.at(block).digest)
+        add_instances(block, own, "default");
   }
 
   /// @param source The file and the variable that give the block this description.

@@ -172,7 +172,13 @@ class BranchLinks {
         continue;
       MoveStatement link = has_key(stray, any_key) ? MoveStatement{stray, target}
                                                    : MoveStatement::written(stray, target);
-      if (graph.fault_of(link, graph.statements().size()) == MoveGraph::Fault::none) return link;
+      if (graph.fault_of(link, graph.statements().size()) != MoveGraph::Fault::none) continue;
+      // A link from one module to another may form a cycle with the move of a whole module.
+      if (link.from.steps.front() == link.to.steps.front() || link.from.steps.size() == 1)
+        return link;
+      std::vector<MoveStatement> all = graph.statements();
+      all.push_back(link);
+      if (!MoveGraph(after_.declarations(), all).is_in_cycle(all.size() - 1)) return link;
     }
     return std::nullopt;
   }

@@ -18,8 +18,6 @@ struct PastMoves {
   std::vector<MoveStatement> earlier{};
   /// Those that the program wrote itself, and those of the modules that it calls.
   std::vector<MoveStatement> written{};
-  /// Whether any recorded one comes from another branch.
-  bool has_merged = false;
   /// The earlier addresses that can no longer be moved.
   std::vector<RefusedMove> refused{};
 };
@@ -34,8 +32,7 @@ inline PastMoves carry_over(const RecordedMove& blank, const std::vector<MoveSta
   std::vector<RecordedMove> merged = moves;
   std::erase_if(merged, [](const RecordedMove& move) { return !move.is_merged; });
   std::erase_if(moves, [](const RecordedMove& move) { return move.is_merged; });
-  PastMoves past{known, statements_of(moves), without(before.declarations().moves, known),
-                 !merged.empty()};
+  PastMoves past{known, statements_of(moves), without(before.declarations().moves, known)};
   const auto fit = [&](const EarlierMoves& carried) {
     past.refused.insert(past.refused.end(), carried.refused().begin(), carried.refused().end());
     const std::vector<RecordedMove> earlier = std::exchange(moves, {});
@@ -53,6 +50,7 @@ inline PastMoves carry_over(const RecordedMove& blank, const std::vector<MoveSta
   // The other branch did not know this version, so Terraform may reject its moves here.
   fit({statements_of(moves), after.declarations().moves, after, after,
        MoveFinder(after, after, {.by_content = false, .implied = MoveGraph::Implied::ignored})});
+  break_cycles(after, moves, past.refused);
   return past;
 }
 

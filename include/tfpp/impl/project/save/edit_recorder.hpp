@@ -88,8 +88,18 @@ class EditRecorder {
       record_[root] = updated(recorded, *compared, std::move(next));
       return;
     }
-    report_edits(root, former, *recorded, now, next);
+    report_edits(root, former, with_merged(root, former, *recorded), now, next);
     record_[root] = std::make_shared<BlockDigests>(std::move(next));
+  }
+
+  /// Returns the digests of both branches after a conflict, and otherwise `recorded`.
+  [[nodiscard]] BlockDigests with_merged(const std::string& root, const std::string& former,
+                                         const BlockDigests& recorded) const {
+    if (!saved_.merge()) return recorded;
+    BlockDigests out = entry_of(saved_.merge()->blocks, root);
+    out.merge(entry_of(saved_.merge()->blocks, former));
+    for (auto& [block, digest] : out) digest.files = entry_of(recorded, block).files;
+    return out;
   }
 
   /// Marks the blocks that a version with errors lacks, so that the next save looks for them.
@@ -121,21 +131,26 @@ class EditRecorder {
                     const BlockDigests& next) {
     // Whoever edits a hand-written file sees the effect in their own plan.
     const bool is_foreign = saved_.is_merged_or_edited() || !change_.before().files().load(former);
-    if (!is_foreign && !history_.blocks.has_empty_digest()) return;
+    // A manifest without checksums may have been merged too. No edit by hand removes a generated
+    // block.
+    const bool may_be_merged = saved_.committed().checksums.empty() && change_.changes_files();
+    if (!is_foreign && !may_be_merged && !history_.blocks.has_empty_digest()) return;
     // A change that this save makes is reported by comparing its versions.
-    std::vector<RootDigests> compared{change_.before().digests_of(former)};
-    for (ProjectVersion& side : change_.sides()) compared.push_back(side.digests_of(former));
+    const RootDigests earlier = change_.before().digests_of(former);
     MergedInstances instances(now, statements_of(moves_[root]));
-    for (const RootDigests& version : compared) instances.add(version);
+    instances.add(earlier);
+    std::set<std::string> listed;
+    for (const Loss& loss : findings_.losses[root]) listed.insert(loss.address);
+    for (ProjectVersion& side : change_.sides()) instances.add(side.digests_of(former), &listed);
     std::vector<Loss> losses;
     std::vector<std::string> gone;
     for (const auto& [block, digest] : recorded) {
-      const auto has_it = [&](const RootDigests& one) { return one.has(block, digest); };
-      // Earlier releases recorded their `moved` and `removed` blocks too.
-      if ((!is_foreign && !digest.digest.empty()) || block.starts_with("moved.") ||
-          block.starts_with("removed.") || has_it(now) || std::ranges::any_of(compared, has_it))
-        continue;
       const bool is_gone = !now.blocks.contains(block);
+      if (!is_foreign && !digest.digest.empty() && !(may_be_merged && is_gone)) continue;
+      // Earlier releases recorded their `moved` and `removed` blocks too.
+      if (block.starts_with("moved.") || block.starts_with("removed.") || now.has(block, digest) ||
+          earlier.has(block, digest))
+        continue;
       const bool is_kept = instances.keeps(block, digest);
       if (!is_kept || (!is_gone && is_call(block)))
         losses.push_back(loss_of(root, block, digest, now, is_kept));
@@ -146,12 +161,13 @@ class EditRecorder {
       if (!gone.empty() && !recorded.contains(block)) added.push_back(block);
     const RenameAdvice renames(renames_by_name(gone, added));
     for (const Loss& loss : losses) findings_.losses[root].push_back(renames.advised(loss));
-    if (!saved_.has_foreign_files()) return;
-    if (!vacated_) vacated_ = MergedInstances::vacated_in(change_.after(), history_);
-    for (const Loss& loss :
-         instances.losses_of_new(compared.front(), recorded, change_.after(), root, *vacated_))
-      if (!entry_of(history_.deleted, former).contains(loss.address))
-        findings_.losses[root].push_back(loss);
+    // Without the record of the other branch, its instances can only be guessed.
+    if (!saved_.has_foreign_files() || saved_.merge()) return;
+    for (const std::string& block : instances.grown_after_moves(earlier, recorded))
+      findings_.losses[root].push_back(
+          {block,
+           "a merged branch has added instances, which its state may have under the keys from "
+           "before the recorded moves; read the plan of that state"});
   }
 
   static bool is_call(const std::string& block) {
@@ -182,9 +198,9 @@ class EditRecorder {
                         "read the plan once");
     findings_.unrecorded.insert(joined({block, " in ", root}));
     if (is_gone && saved_.is_merged_or_edited())
-      return {block, joined({"another branch has deleted it or renamed it, or someone has edited "
-                             "the generated files",
-                             accept_again})};
+      return {block,
+              "a merged branch has it, but its address is no longer declared, or someone has "
+              "edited the generated files"};
     if (is_gone) return {block, "its address is no longer declared"};
     // A manifest of an earlier release has only one digest for the whole call.
     if (is_kept || (is_call(block) && !recorded.digest.contains(' ')))
@@ -211,7 +227,6 @@ class EditRecorder {
   const History& history_;
   SaveFindings& findings_;
   ByRoot<std::vector<RecordedMove>> moves_{};
-  std::optional<MergedInstances::Vacated> vacated_{};
   ByRoot<SharedDigests> record_{};
 };
 

@@ -5,6 +5,7 @@
 #include <tfpp/impl/check/instances/addresses.hpp>
 #include <tfpp/impl/project/save/history.hpp>
 
+#include <cstddef>
 #include <set>
 #include <string>
 #include <string_view>
@@ -19,7 +20,19 @@ inline constexpr std::string_view state_address = "state";
 
 /// Returns the entry that names an object exactly. Keys that only a deployment knows are left out.
 inline std::string exact_entry_for(const std::string& address) {
-  return address.contains(unknown_key) ? block_address_of(address) : address;
+  std::string out;
+  bool is_quoted = false;
+  for (std::size_t i = 0; i < address.size(); ++i) {
+    if (!is_quoted && address.compare(i, unknown_key.size(), unknown_key) == 0) {
+      i += unknown_key.size() - 1;
+      continue;
+    }
+    const char c = address[i];
+    out += c;
+    if (c == '\\' && i + 1 < address.size()) out += address[++i];
+    if (c == '"') is_quoted = !is_quoted;
+  }
+  return out;
 }
 
 /// What a save may cost.
@@ -29,6 +42,9 @@ struct Loss {
   std::string reason{};
   /// What the report names instead of `address`, such as a file.
   std::string subject{};
+  /// The module instance that is lost with it. The answer names that instance, and so also covers
+  /// what another branch adds to the module.
+  std::string module{};
   /// The address that the object seems to have now, and the root that has it if that is another.
   std::string heir{};
   std::string heir_root{};
@@ -37,6 +53,8 @@ struct Loss {
   std::string scope_advice{};
   /// If set, no pattern accepts the loss, but only this entry.
   std::string exact_address{};
+  /// Whether `*` accepts it all the same.
+  bool is_covered_by_star = false;
   /// Whether the object exists with the values that the files give, and is lost.
   bool is_certain = false;
   /// Whether only a state that has skipped the previous version loses it.
@@ -48,6 +66,12 @@ struct Loss {
   /// Returns a finding that needs no answer.
   static Loss note(std::string subject, std::string reason) {
     return {.reason = std::move(reason), .subject = std::move(subject), .needs_answer = false};
+  }
+
+  /// A pattern for some objects may be older than this change, but `*` means every loss.
+  void require_exact_or_star() {
+    is_covered_by_star = is_covered_by_star || exact_address.empty();
+    exact_address = exact_entry_for(address);
   }
 
   [[nodiscard]] MoveWarning warning() const {

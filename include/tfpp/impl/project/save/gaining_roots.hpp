@@ -41,7 +41,7 @@ inline void add_gaining_roots(ByRoot<std::vector<Loss>>& losses, ProjectChange& 
         if (!loss.heir_root.empty()) continue;
         loss.heir_root = root;
         loss.reason += joined({", and the root module ", root, " gains it"});
-        loss.exact_address = exact_entry_for(address);
+        loss.require_exact_or_star();
       }
     }
   }

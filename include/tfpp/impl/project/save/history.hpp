@@ -98,7 +98,7 @@ struct History {
   /// The states of the hand-written roots. One that is gone stays until a generated root takes
   /// over.
   ByRoot<StateDigests> hand_written{};
-  /// The addresses of the hand-written resources and module calls, without keys.
+  /// The addresses of the hand-written resources and module calls. A repeated one ends with `[*]`.
   ByRoot<std::set<std::string>> hand_written_blocks{};
   /// The folders that are no roots any more, but still have variable files. No other root uses
   /// these.

@@ -2,109 +2,154 @@
 #pragma once
 
 #include <tfpp/impl/project/save/address_fates.hpp>
-#include <tfpp/impl/project/save/answers.hpp>
 #include <tfpp/impl/project/save/project_change.hpp>
 #include <tfpp/impl/project/save/rename_advice.hpp>
+#include <tfpp/impl/project/save/standing_answers.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <map>
+#include <ranges>
 #include <set>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
-/// Notices a hand-written block that joins the program under a new name. Both versions of a save
-/// have today's hand-written files, so only the manifest remembers the old name.
 namespace tfpp::detail {
 
-/// Adds the addresses of the hand-written, or else the generated, resources and module calls in a
-/// folder and in the local modules that it calls.
-inline void add_blocks(std::set<std::string>& out, ProjectVersion& version,
-                       const SavedFolder& saved, const std::string& folder, bool is_generated,
-                       const std::string& start = {}) {
-  // Modules may call each other in a cycle.
-  constexpr std::size_t longest_path = 400;
-  constexpr std::size_t most_blocks = 100'000;
-  for (const LoadedFile& file : version.files().load(folder).files()) {
-    if (file.is_override || start.size() > longest_path || out.size() > most_blocks) continue;
-    const bool counts = is_generated == saved.is_generated(path_in(
-                                            folder, file.path.substr(file.path.rfind('/') + 1)));
-    for (const BlockView& block : counts ? file.document.resources() : std::vector<BlockView>())
-      out.insert(start + block.address());
-    for (const BlockView& call : file.document.modules()) {
-      if (counts) out.insert(start + call.address());
-      if (const std::string_view source = text_in(call.get("source")); is_local_source(source))
-        add_blocks(out, version, saved, called_folder(folder, source), is_generated,
-                   joined({start, call.address(), "."}));
-    }
+/// Notices a hand-written block that joins the program under a new name, or in another root. Both
+/// versions of a save have today's hand-written files, so only the manifest remembers the old
+/// address.
+class JoinedBlocks {
+ public:
+  /// The arguments must outlive this object.
+  JoinedBlocks(ProjectChange& change, const SavedFolder& saved, const ProjectOptions& options,
+               History& history, SaveFindings& findings)
+      : change_(change), saved_(saved), options_(options), history_(history), findings_(findings) {}
+
+  /// Updates `History::hand_written_blocks` for a root, and asks about the blocks that are gone.
+  void follow(const std::string& root) {
+    if (!change_.after().files().load(root)) return;
+    const Blocks by_hand = blocks_of(change_.after(), root, /*is_generated=*/false);
+    std::set<std::string> recorded = std::exchange(history_.hand_written_blocks[root], {});
+    for (const auto& [address, entry] : by_hand) history_.hand_written_blocks[root].insert(entry);
+    if (by_hand.empty()) history_.hand_written_blocks.erase(root);
+    Blocks gone;
+    for (const std::string& entry : recorded)
+      if (!by_hand.contains(exact_entry_for(entry))) gone.emplace(exact_entry_for(entry), entry);
+    if (gone.empty()) return;
+
+    Blocks added = added_to(root);
+    // The comparison of the two versions covers what the earlier one has.
+    for (const bool is_generated : {false, true})
+      for (const auto& [address, entry] : blocks_of(change_.before(), root, is_generated))
+        gone.erase(address);
+    std::erase_if(added, [&](const auto& block) { return gone.erase(block.first) != 0; });
+    const AddressTree named = named_in(root);
+    for (Blocks* blocks : {&gone, &added})
+      std::erase_if(*blocks,
+                    [&](const auto& block) { return named.has_around(parsed(block.first)); });
+    ask_about(root, gone, added);
   }
-}
 
-/// Updates `History::hand_written_blocks` for a root. Asks about each block that is gone while the
-/// program gains one of its type, and proposes a move if the names suggest one.
-inline void follow_hand_written_blocks(const std::string& root, ProjectChange& change,
-                                       const SavedFolder& saved, const ProjectOptions& options,
-                                       History& history, SaveFindings& findings) {
-  if (!change.after().files().load(root)) return;
-  std::set<std::string> present;
-  add_blocks(present, change.after(), saved, root, /*is_generated=*/false);
-  std::set<std::string> vanished = std::exchange(history.hand_written_blocks[root], present);
-  if (present.empty()) history.hand_written_blocks.erase(root);
-  const std::set<std::string> recorded = vanished;
-  std::erase_if(vanished, [&](const std::string& block) { return present.contains(block); });
-  if (vanished.empty()) return;
+ private:
+  /// By the address without keys: the entry of the manifest, which ends with `[*]` for a repeated
+  /// block.
+  using Blocks = std::map<std::string, std::string>;
 
-  std::set<std::string> earlier;
-  std::set<std::string> generated;
-  add_blocks(earlier, change.before(), saved, root, /*is_generated=*/true);
-  add_blocks(generated, change.after(), saved, root, /*is_generated=*/true);
-  add_blocks(present, change.before(), saved, root, /*is_generated=*/false);
-  const Inventory after(change.after().root(root));
-  std::vector<RecordedMove> moves = history.moves;
-  std::erase_if(moves, [&](const RecordedMove& move) { return move.root != root; });
-  AddressTree named = after.declarations().removed;
-  for (const InstanceAddress& kept : after.declarations().forgets) named.add(kept);
-  for (const MoveStatement& move : all_statements(after, moves))
-    for (const InstanceAddress* end : {&move.from, &move.to}) named.add(with_any_keys(*end));
-  const auto parsed = [](const std::string& block) {
+  static InstanceAddress parsed(const std::string& block) {
     return InstanceAddress::parse(block).value_or(InstanceAddress{{{block}}});
-  };
-  const auto type_of = [&](const std::string& block) {
-    return std::string(first_name(parsed(block).steps.back().name));
-  };
-  std::vector<std::string> added;
-  std::set<std::string> types;
-  for (const std::string& block : generated) {
-    if (earlier.contains(block) || recorded.contains(block) || named.has_around(parsed(block)))
-      continue;
-    types.insert(type_of(added.emplace_back(block)));
-  }
-  std::vector<std::string> gone;
-  for (const std::string& block : vanished) {
-    if (present.contains(block) || generated.contains(block) || named.has_around(parsed(block)) ||
-        !types.contains(type_of(block)))
-      continue;
-    // The blocks in a module go with its call.
-    named.add(parsed(gone.emplace_back(block)));
   }
 
-  const std::map<std::string, LikelyRename> renames = renames_by_name(gone, added);
-  AcceptedList accepted(options.accepted_losses);
-  for (const std::string& block : gone) {
-    const auto rename = renames.find(block);
-    if (rename == renames.end() || parsed(block).steps.size() != 1 ||
-        !change.after().roots().contains(root) || accepted.exact_in(root).contains(block)) {
-      findings.losses[root].push_back(RenameAdvice(renames).advised(
-          {block,
-           "it was written by hand and is gone, and the program gains a block of its type"}));
-      continue;
+  /// Returns the hand-written, or else the generated, resources and module calls, at any depth.
+  Blocks blocks_of(ProjectVersion& version, const std::string& folder, bool is_generated,
+                   const std::string& start = {}) {
+    // Modules may call each other in a cycle.
+    constexpr std::size_t most_folders = 100'000;
+    constexpr std::size_t longest_path = 400;
+    Blocks out;
+    if (++visited_ > most_folders || start.size() > longest_path) return out;
+    const auto add = [&](const BlockView& block) {
+      const std::string address = start + block.address();
+      out.emplace(address,
+                  joined({address, InstanceList::source_in(block).exists() ? unknown_key : ""}));
+    };
+    for (const LoadedFile& file : version.files().load(folder).files()) {
+      const std::string path = path_in(folder, file.path.substr(file.path.rfind('/') + 1));
+      const bool counts = !file.is_override && is_generated == saved_.is_generated(path);
+      if (counts) std::ranges::for_each(file.document.resources(), add);
+      for (const BlockView& call : file.document.modules()) {
+        if (counts) add(call);
+        if (const std::string_view source = text_in(call.get("source")); is_local_source(source))
+          out.merge(blocks_of(version, called_folder(folder, source), is_generated,
+                              joined({start, call.address(), "."})));
+      }
     }
-    const SuggestedMove move{block, rename->second.to, "same type as a hand-written block"};
-    history.moves.push_back({move, root, version_of_new_moves(options)});
-    findings.moves[root].moves.push_back(move);
-    findings.proposals[root].push_back({move, {block}, {}, advice_to_move(move.from, move.to)});
+    return out;
   }
-}
+
+  Blocks added_to(const std::string& root) {
+    Blocks out = blocks_of(change_.after(), root, /*is_generated=*/true);
+    for (const auto& [address, entry] : blocks_of(change_.before(), root, /*is_generated=*/true))
+      out.erase(address);
+    return out;
+  }
+
+  /// Returns the blocks that a `moved` or `removed` block names.
+  AddressTree named_in(const std::string& root) {
+    const Inventory after(change_.after().root(root));
+    std::vector<RecordedMove> moves = history_.moves;
+    std::erase_if(moves, [&](const RecordedMove& move) { return move.root != root; });
+    AddressTree out = after.declarations().removed;
+    for (const InstanceAddress& kept : after.declarations().forgets) out.add(kept);
+    for (const MoveStatement& move : all_statements(after, moves))
+      for (const InstanceAddress* end : {&move.from, &move.to}) out.add(with_any_keys(*end));
+    return out;
+  }
+
+  void ask_about(const std::string& root, const Blocks& gone, const Blocks& added) {
+    std::set<std::string> types;
+    for (const auto& [address, entry] : added) types.insert(type_of(parsed(address).steps.back()));
+    Blocks elsewhere;
+    for (const auto& [other, state] : change_.after().roots()) elsewhere.merge(added_to(other));
+    const std::map<std::string, LikelyRename> renames =
+        renames_by_name(keys_of(gone), keys_of(added));
+    const RenameAdvice advice(renames);
+    AcceptedList accepted(options_.accepted_losses);
+    for (const auto& [block, entry] : gone) {
+      const InstanceAddress address = parsed(block);
+      // The blocks in a module go with its call.
+      if ((!types.contains(type_of(address.steps.back())) && !elsewhere.contains(block)) ||
+          gone.contains(prefix_of(address, address.steps.size() - 1).text()))
+        continue;
+      const std::string to = renames.contains(block) ? renames.at(block).to : "";
+      // The keys of a repeated block are not known, and neither is the source of a call.
+      if (to.empty() || entry != block || added.at(to) != to || block.starts_with("module.") ||
+          !change_.after().roots().contains(root) || accepted.exact_in(root).contains(block)) {
+        findings_.losses[root].push_back(advice.advised(
+            {block,
+             "it was written by hand and is gone, and the program gains a block of its type"}));
+        continue;
+      }
+      const SuggestedMove move{block, to, "same type as a hand-written block"};
+      history_.moves.push_back({move, root, version_of_new_moves(options_)});
+      findings_.moves[root].moves.push_back(move);
+      findings_.proposals[root].push_back({move, {block}, {}, advice_to_move(block, to)});
+    }
+  }
+
+  static std::vector<std::string> keys_of(const Blocks& blocks) {
+    const auto keys = std::views::keys(blocks);
+    return {keys.begin(), keys.end()};
+  }
+
+  ProjectChange& change_;
+  const SavedFolder& saved_;
+  const ProjectOptions& options_;
+  History& history_;
+  SaveFindings& findings_;
+  std::size_t visited_ = 0;
+};
 
 }  // namespace tfpp::detail

@@ -39,6 +39,9 @@ inline std::vector<Loss> all_losses(MoveSuggestions found, const PossibleLosses&
       blocks.insert(block_address_of(entry->item.address));
     }
   }
+  for (Loss& loss : out)
+    if (const auto own = possible.entries().find(loss.address); own != possible.entries().end())
+      loss.module = own->second.module;
   // `PossibleLosses` has cleared the rest, as far as the files of the two versions can tell.
   possible.add_to(found);
   for (MoveWarning& part : found.unknown)
@@ -68,10 +71,10 @@ struct LostObjects {
       const MoveOutcome::Fate fate = outcome.fate_of(i);
       // A side of a merge can have one object under both names, and the second then seems to block
       // the move of the first.
-      const bool is_single = state == PossibleLosses::State::single;
       const bool is_gone =
-          fate.kind == MoveOutcome::Kind::gone && (is_single || !fates.is_moved(item.address));
-      if (is_gone || (is_single && fate.kind == MoveOutcome::Kind::replaced))
+          fate.kind == MoveOutcome::Kind::gone &&
+          (state == PossibleLosses::State::single || !fates.is_moved(item.address));
+      if (is_gone || fate.kind == MoveOutcome::Kind::replaced)
         found.lost.push_back({item.address, fate.reason});
       if (is_gone && fate.heir != ObjectMatching::none)
         renames[item.address] = {movable_address(item), movable_address(after.items()[fate.heir])};

@@ -39,11 +39,14 @@ inline std::set<std::string> files_to_stage(const std::shared_ptr<FolderReader>&
 /// @throws Error with the steps, if the manifest has a merge conflict.
 inline void require_merged_manifest(const std::shared_ptr<FolderReader>& reader,
                                     const Assembly& assembly, const FileContents& next,
-                                    const std::string& command) {
+                                    const std::string& command, bool is_dry_run) {
   const std::string name(manifest_file);
-  FolderBoundary(reader->folder()).claim(name);
+  FolderBoundary boundary(reader->folder());
+  for (const std::string_view own : {manifest_file, merge_file}) boundary.claim(std::string(own));
   const std::optional<FileText>& found = reader->text(name);
   if (!found || !has_conflict(found->str())) return;
+  // The first step discards what the other branch has recorded.
+  if (!is_dry_run) replace_file(reader->path_of(merge_file), found->str());
   const std::string manifest = command_path(*reader, name);
   std::string staged = manifest;
   for (const std::string& path : files_to_stage(reader, assembly, next))

@@ -2,14 +2,10 @@
 #pragma once
 
 #include <tfpp/impl/project/save/address_fates.hpp>
-#include <tfpp/impl/project/save/findings.hpp>
-#include <tfpp/impl/project/save/project_version.hpp>
+#include <tfpp/impl/project/save/block_digests.hpp>
 
 #include <algorithm>
-#include <cstddef>
-#include <map>
 #include <optional>
-#include <ranges>
 #include <set>
 #include <string>
 #include <utility>
@@ -18,9 +14,6 @@
 namespace tfpp::detail {
 
 /// Compares the recorded instances of a root with those that it has after a merge or an edit.
-///
-/// The manifest is that of our branch. An instance that it lacks comes from the other branch, whose
-/// state has the addresses from before our moves and deletions.
 class MergedInstances {
  public:
   /// @param now Must outlive this object.
@@ -30,45 +23,29 @@ class MergedInstances {
     add(now);
   }
 
-  /// Counts the instances of another version as present, because the save compares that version.
-  void add(const RootDigests& version) {
+  /// Counts the instances of an earlier version as present, because the save compares that version.
+  /// @param listed If given, only the instances at these addresses count.
+  void add(const RootDigests& version, const std::set<std::string>* listed = nullptr) {
     for (const auto& [block, parts] : version.blocks)
       for (const InstanceDigest& one : parts.instances)
-        for (const std::string& origin : origins_of(one)) present_.insert(one.at(origin));
+        if (listed == nullptr || listed->contains(one.place.text()))
+          for (const std::string& own : digests_of(one)) present_.insert(own);
   }
 
   /// Returns whether each recorded instance of a block still exists, or a `removed` block names it.
   [[nodiscard]] bool keeps(const std::string& block, const BlockDigest& recorded) const {
     const std::optional<InstanceAddress> address = InstanceAddress::parse(block);
-    return !address || is_removed(*address) ||
+    if (!address) return true;
+    const InstanceAddress last = graph_.destination_of(*address);
+    return now_.statements.removed.has_around(last) || now_.statements.forgotten.has_around(last) ||
            std::ranges::all_of(recorded.instances(),
                                [&](const std::string& one) { return present_.contains(one); });
   }
 
-  /// By the folder of a module: the addresses in it that our branch has deleted or moved for some
-  /// callers only, and whether they were moved.
-  using Vacated = std::map<std::string, std::map<InstanceAddress, bool>>;
-
-  static Vacated vacated_in(ProjectVersion& version, const History& history) {
-    Vacated out;
-    const auto add = [&](const std::string& root, const std::string& text, bool is_moved) {
-      const InstanceAddress address = InstanceAddress::parse(text).value_or(InstanceAddress());
-      const std::vector<std::string> folders = version.folders_along(root, address);
-      for (std::size_t depth = 1; depth < folders.size(); ++depth)
-        out[folders[depth]][suffix_of(address, depth)] |= is_moved;
-    };
-    for (const auto& [root, deleted] : history.deleted)
-      for (const auto& entry : deleted) add(root, entry.first, /*is_moved=*/false);
-    for (const RecordedMove& move : history.moves) add(move.root, move.from, /*is_moved=*/true);
-    return out;
-  }
-
-  /// Returns what the state of the other branch may lose in the instances that it has added.
-  /// @param merged The root as Git has left it.
-  [[nodiscard]] std::vector<Loss> losses_of_new(const RootDigests& merged,
-                                                const BlockDigests& recorded,
-                                                ProjectVersion& version, const std::string& root,
-                                                const Vacated& vacated) const {
+  /// Returns the blocks that have gained an instance, although moves have changed their keys. The
+  /// state of the branch that added it may have it under a key of the earlier kind.
+  [[nodiscard]] std::set<std::string> grown_after_moves(const RootDigests& merged,
+                                                        const BlockDigests& recorded) const {
     std::set<std::string> known;
     for (const auto& [block, digest] : recorded)
       for (const std::string& one : digest.instances()) known.insert(one);
@@ -76,42 +53,15 @@ class MergedInstances {
     for (const MoveStatement& move : graph_.statements())
       if (!move.is_whole() && !move.from.steps.back().key.empty())
         rekeyed.add(with_last_key(move.to, any_key));
-    std::map<std::string, Loss> out;
-    std::map<InstanceAddress, std::pair<std::string, bool>> modules;
+    std::set<std::string> out;
     for (const auto& [block, parts] : merged.blocks) {
-      const auto own = recorded.find(block);
-      const bool is_unchanged = own != recorded.end() && merged.has(block, own->second);
-      for (const InstanceDigest& one : parts.instances) {
-        const std::vector<std::string> origins = origins_of(one);
-        const bool is_new = !is_unchanged && std::ranges::none_of(origins, [&](const auto& origin) {
-          return known.contains(one.at(origin));
-        });
-        if (is_new && origins.size() == 1 && rekeyed.has_around(one.place))
-          out[block] = {block,
-                        "a merged branch has added instances, which its state may have under the "
-                        "keys from before the recorded moves; read the plan of that state"};
-        const std::vector<std::string> folders = version.folders_along(root, one.place);
-        for (std::size_t depth = 1; depth < folders.size(); ++depth)
-          modules.try_emplace(prefix_of(one.place, depth), folders[depth], true)
-              .first->second.second &= is_new;
-      }
+      if (recorded.contains(block) && merged.has(block, recorded.at(block))) continue;
+      for (const InstanceDigest& one : parts.instances)
+        if (const auto own = digests_of(one);
+            own.size() == 1 && !known.contains(own[0]) && rekeyed.has_around(one.place))
+          out.insert(block);
     }
-    for (const auto& [instance, module] : modules) {
-      if (!module.second) continue;
-      for (const auto& [inner, is_moved] : entry_of(vacated, module.first)) {
-        const InstanceAddress address = address_in(instance, inner);
-        if (is_kept(address)) continue;
-        const std::string text = address.text();
-        out[text] = {
-            .address = text,
-            .reason =
-                "a merged branch has added its module instance, so the state of that branch may "
-                "still have the object; it was deleted or moved only for the other instances",
-            .exact_address = is_moved ? exact_entry_for(text) : ""};
-      }
-    }
-    const auto losses = std::views::values(out);
-    return {losses.begin(), losses.end()};
+    return out;
   }
 
  private:
@@ -120,24 +70,12 @@ class MergedInstances {
     return moves;
   }
 
-  [[nodiscard]] std::vector<std::string> origins_of(const InstanceDigest& one) const {
+  /// Returns the digests that an instance has had under each of its addresses.
+  [[nodiscard]] std::vector<std::string> digests_of(const InstanceDigest& one) const {
     std::vector<std::string> out;
-    for (const InstanceAddress& origin : graph_.origins_of(one.place)) out.push_back(origin.text());
+    for (const InstanceAddress& origin : graph_.origins_of(one.place))
+      out.push_back(one.at(origin.text()));
     return out;
-  }
-
-  [[nodiscard]] bool is_removed(const InstanceAddress& address) const {
-    const InstanceAddress last = graph_.destination_of(address);
-    return now_.statements.removed.has_around(last) || now_.statements.forgotten.has_around(last);
-  }
-
-  /// An address without a last key may stand for a whole block.
-  [[nodiscard]] bool is_kept(const InstanceAddress& address) const {
-    const InstanceAddress last = graph_.destination_of(address);
-    const auto block = now_.blocks.find(last.without_keys().text());
-    if (block == now_.blocks.end()) return is_removed(address) || last != address;
-    return last.steps.back().key.empty() ||
-           std::ranges::contains(block->second.instances, last, &InstanceDigest::place);
   }
 
   const RootDigests& now_;

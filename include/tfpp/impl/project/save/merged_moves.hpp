@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -19,9 +20,14 @@ namespace tfpp::detail {
 inline void chain_rivals(const Inventory& after, std::vector<RecordedMove>& moves) {
   std::map<std::string, std::size_t> by_start;
   std::vector<std::pair<std::size_t, std::size_t>> rivals;
-  for (std::size_t i = 0; i < moves.size(); ++i)
-    if (const auto [first, is_new] = by_start.emplace(moves[i].from, i); !is_new)
+  // A whole block and its only instance are written alike, but their moves are no rivals.
+  std::map<InstanceAddress, std::size_t> by_source;
+  for (const MoveStatement& move : statements_of(moves)) {
+    const std::size_t i = by_source.size() + rivals.size();
+    by_start.emplace(moves[i].from, i);
+    if (const auto [first, is_new] = by_source.emplace(move.from, i); !is_new)
       rivals.emplace_back(first->second, i);
+  }
   const auto chain_from = [&](std::size_t first) {
     std::vector<std::size_t> chain{first};
     while (by_start.contains(moves[chain.back()].to) && chain.size() <= moves.size())
@@ -44,6 +50,20 @@ inline void chain_rivals(const Inventory& after, std::vector<RecordedMove>& move
   std::stable_sort(moves.begin(), moves.end(), [&](const RecordedMove& a, const RecordedMove& b) {
     return !later.contains(a.key()) && later.contains(b.key());
   });
+}
+
+/// The moves of two branches may form a cycle, which Terraform rejects. Drops the latest of them.
+inline void break_cycles(const Inventory& after, std::vector<RecordedMove>& moves,
+                         std::vector<RefusedMove>& refused) {
+  const std::size_t first = after.declarations().moves.size();
+  std::optional<MoveGraph> graph;
+  for (std::size_t i = moves.size(); i-- != 0;) {
+    if (!graph) graph.emplace(after.declarations(), all_statements(after, moves));
+    if (!graph->is_in_cycle(first + i)) continue;
+    refused.push_back({moves[i].from, {moves[i].to}, "it forms a cycle with those of a merge"});
+    moves.erase(moves.begin() + static_cast<std::ptrdiff_t>(i));
+    graph.reset();
+  }
 }
 
 /// Adds the moves of another branch to `moves`, which ends with this save's `news`. The folder may

@@ -30,6 +30,11 @@ class ModuleCallers {
     /// Where the root would move it. That is `place` if it must not move, or leaves the module.
     MoveFinder::Destination to{};
     std::set<std::string> changes{};
+
+    /// Returns what goes before an address in the module to name it in every instance of the call.
+    [[nodiscard]] std::string call() const {
+      return instance.steps.empty() ? "" : instance.without_keys().text() + '.';
+    }
   };
 
   /// @param former The folder of the module before this save.
@@ -49,15 +54,19 @@ class ModuleCallers {
       if (!object || !item.has_state) continue;
       object->address = *seen.insert(movable_address(item)).first;
       const MoveFinder::Destination to = found.finder().destination_of(i);
+      const bool has_instance = found.after.declarations().may_declare(object->instance);
       // An object whose instance of the module is deleted has no say.
-      if (!to.address && !found.after.declarations().may_declare(object->instance)) continue;
-      const std::optional<std::size_t> depth =
+      if (!to.address && !has_instance) continue;
+      std::optional<std::size_t> depth =
           to.address ? depth_in(change_.after(), root, *to.address, module_) : std::nullopt;
+      // Only a root can take an object from one instance to another.
+      if (depth && has_instance && prefix_of(*to.address, *depth) != object->instance)
+        depth.reset();
       if (to.address || found.given_up.contains(object->address)) object->to = {object->place};
       if (depth && !found.given_up.contains(object->address))
         object->to = {suffix_of(*to.address, *depth), to.reason};
       object->changes = changes_with_move(found.finder().outcome(), i);
-      objects_.push_back(*std::move(object));
+      add(*std::move(object));
     }
     add_other_instances(root, former, last, seen, found.given_up);
     for (const MoveStatement& move : found.after.declarations().moves) {
@@ -67,7 +76,26 @@ class ModuleCallers {
     }
   }
 
-  [[nodiscard]] const std::vector<Object>& objects() const noexcept { return objects_; }
+  /// Adds the blocks that only the manifest has, because the root's files lack their call.
+  void add_recorded(const std::string& root, const std::string& former, const BlockDigests& blocks,
+                    Answers& answers) {
+    for (const auto& [block, digest] : blocks) {
+      const std::optional<InstanceAddress> address = InstanceAddress::parse(block);
+      if (!address || object_at(root, former, *address)) continue;
+      const std::optional<std::size_t> depth = depth_in(change_.after(), root, *address, module_);
+      if (!depth) continue;
+      Object object{root, prefix_of(*address, *depth), suffix_of(*address, *depth), block};
+      if (answers.losses.exact_in(root).contains(block)) object.to = {object.place};
+      add(std::move(object));
+    }
+  }
+
+  /// Returns the objects at or inside an address in the module.
+  [[nodiscard]] std::vector<const Object*> objects_within(const InstanceAddress& pattern) const {
+    std::vector<const Object*> out;
+    places_.for_each_within(pattern, [&](std::size_t index) { out.push_back(&objects_[index]); });
+    return out;
+  }
 
   /// Returns whether Terraform may reject a move, because a caller has written another one.
   [[nodiscard]] bool conflicts(const InstanceAddress& from, const InstanceAddress& to) const {
@@ -75,6 +103,11 @@ class ModuleCallers {
   }
 
  private:
+  void add(Object object) {
+    places_.add(object.place, objects_.size());
+    objects_.push_back(std::move(object));
+  }
+
   /// Returns the number of steps of `address` that lead to the module in `folder`.
   static std::optional<std::size_t> depth_in(ProjectVersion& version, const std::string& root,
                                              const InstanceAddress& address,
@@ -96,26 +129,27 @@ class ModuleCallers {
   void add_other_instances(const std::string& root, const std::string& former,
                            const RootVersion& last, std::set<std::string>& seen,
                            const std::set<std::string>& given_up) {
-    const auto add = [&](const InstanceAddress& place, const std::string& address) {
+    const auto add_at = [&](const InstanceAddress& place, const std::string& address) {
       std::optional<Object> object = object_at(root, former, place);
       if (!object || !seen.insert(address).second) return;
       object->address = address;
       if (given_up.contains(address)) object->to = {object->place};
-      objects_.push_back(*std::move(object));
+      add(*std::move(object));
     };
     const Deployment any;
     const Inventory open(last, &any);
     for (const InventoryItem& item : open.items())
-      if (item.is_object()) add(item.place, movable_address(item));
+      if (item.is_object()) add_at(item.place, movable_address(item));
     for (const std::string& entry : given_up)
       if (const auto address = InstanceAddress::parse(entry); address && !address->is_module())
-        add(*address, entry);
+        add_at(*address, entry);
   }
 
   ProjectChange& change_;
   std::string module_;
   std::string former_;
   std::vector<Object> objects_{};
+  AddressTree places_{};
   /// The ends of the callers' own `moved` blocks that are inside the module.
   AddressTree sources_{};
   AddressTree targets_{};

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/project/save/carried_moves.hpp>
 #include <tfpp/impl/project/save/module_callers.hpp>
+#include <tfpp/impl/project/save/skipped_versions.hpp>
 #include <tfpp/impl/project/save/state_succession.hpp>
 
 #include <algorithm>
@@ -112,52 +113,65 @@ class ModuleMoves {
       return !item.has_state || alone.after.declarations().instances.has_within(item.place);
     };
     if (!std::ranges::all_of(alone.before.items(), stays)) {
-      for (const auto& [root, state] : change_.after().roots())
-        if (assembly_.with_called({root}).contains(module))
-          callers.add_root(root, states_.former_path_of(root), answers_);
+      for (const auto& [root, state] : change_.after().roots()) {
+        if (!assembly_.with_called({root}).contains(module)) continue;
+        const std::string& earlier = states_.former_path_of(root);
+        callers.add_root(root, earlier, answers_);
+        if (!saved_.is_merged_or_edited()) continue;
+        if (const SharedDigests blocks = entry_of(saved_.history().blocks.all(), earlier))
+          callers.add_recorded(root, earlier, *blocks, answers_);
+      }
       for (const std::string& root : change_.after().hand_written())
         callers.add_root(root, root, answers_);
     }
-    AddressTree places;
-    for (std::size_t i = 0; i < callers.objects().size(); ++i)
-      places.add(callers.objects()[i].place, i);
     MoveFinder::Options options{.by_content = false, .implied = MoveGraph::Implied::ignored};
     for (std::size_t i = 0; i < alone.before.items().size(); ++i)
       options.decided.push_back(
-          agreed(alone.before.items()[i].place, alone.finder().destination_of(i), callers, places));
+          agreed(alone.before.items()[i].place, alone.finder().destination_of(i), callers));
     const MoveFinder finder(alone.before, alone.after, std::move(options));
     MoveSuggestions news{.moves = finder.moves()};
-    carry_over({{}, module, version_of_new_moves(options_)}, known, alone.before, alone.after,
-               finder, moves, news);
+    const PastMoves past = carry_over({{}, module, version_of_new_moves(options_)}, known,
+                                      alone.before, alone.after, finder, moves, news);
     for (const ProposedMove& move : proposals_of(finder))
       if (std::ranges::contains(news.moves, move.from, &SuggestedMove::from))
-        propose(module, move, callers, places);
+        propose(module, move, callers);
+    // The roots notice a move that is gone, but not a new one that an older state blocks.
+    for (const RefusedMove& move : past.refused) {
+      const std::optional<InstanceAddress> from = InstanceAddress::parse(move.from);
+      if (!from || !SkippedVersions::is_current(move, alone.before)) continue;
+      std::set<std::pair<std::string, std::string>> calls;
+      for (const ModuleCallers::Object* object : callers.objects_within(*from))
+        calls.emplace(object->root, object->call());
+      for (const auto& [root, call] : calls)
+        findings_.losses[root].push_back(SkippedVersions::loss_of(move, /*is_current=*/true, call));
+    }
     findings_.moves[module].moves = std::move(news.moves);
   }
 
   /// Returns where all callers take the objects at `place`, or `place` if they disagree.
   /// @param own What the module alone suggests. It counts if no caller knows better.
   static MoveFinder::Destination agreed(const InstanceAddress& place, MoveFinder::Destination own,
-                                        const ModuleCallers& callers, const AddressTree& places) {
+                                        const ModuleCallers& callers) {
     InstanceAddress pattern = place;
     for (InstanceAddress::Step& step : pattern.steps)
       if (step.key == unknown_key) step.key = any_key;
     std::set<InstanceAddress> targets;
-    places.for_each_within(pattern, [&](std::size_t index) {
-      const ModuleCallers::Object& object = callers.objects()[index];
-      if (!object.to.address) return;
+    for (const ModuleCallers::Object* object : callers.objects_within(pattern)) {
+      if (!object->to.address) continue;
       // A key that the callers decide must stay as it is.
-      InstanceAddress to = *object.to.address;
+      InstanceAddress to = *object->to.address;
       for (std::size_t i = 0; i < place.steps.size(); ++i) {
         const std::size_t at = i + 1 == place.steps.size() ? to.steps.size() - 1 : i;
         if (place.steps[i].key != unknown_key) continue;
-        if (at >= to.steps.size() || to.steps[at].key != object.place.steps[i].key)
-          return void(targets.insert(place));
+        if (at >= to.steps.size() || to.steps[at].key != object->place.steps[i].key) {
+          to = place;
+          break;
+        }
         to.steps[at].key = unknown_key;
       }
       targets.insert(to);
-      if (!object.to.reason.empty()) own.reason = object.to.reason;
-    });
+      if (!object->to.reason.empty()) own.reason = object->to.reason;
+    }
     if (!targets.empty()) own.address = targets.size() == 1 ? *targets.begin() : place;
     if (own.address && !own.reason.empty() && callers.conflicts(place, *own.address))
       return {place};
@@ -165,25 +179,22 @@ class ModuleMoves {
   }
 
   /// Proposes a move once for each call of the module, or else for the module itself.
-  void propose(const std::string& module, ProposedMove move, const ModuleCallers& callers,
-               const AddressTree& places) {
+  void propose(const std::string& module, ProposedMove move, const ModuleCallers& callers) {
     const MoveStatement inner =
         statements_of({RecordedMove{static_cast<const SuggestedMove&>(move)}}).front();
     move.advice = joined({advice_to_move(move.from, move.to), " to ", module});
     std::map<std::pair<std::string, std::string>, ProposedMove> by_call;
-    places.for_each_within(inner.from, [&](std::size_t index) {
-      const ModuleCallers::Object& object = callers.objects()[index];
-      const std::string call = object.instance.without_keys().text();
-      const std::string start = call.empty() ? "" : call + '.';
-      const ProposedMove fresh{{start + move.from, start + move.to, move.reason},
+    for (const ModuleCallers::Object* object : callers.objects_within(inner.from)) {
+      const std::string call = object->call();
+      const ProposedMove fresh{{call + move.from, call + move.to, move.reason},
                                {},
                                {},
                                move.advice,
                                move.only_follows_count};
-      ProposedMove& own = by_call.try_emplace({object.root, call}, fresh).first->second;
-      own.objects.push_back(object.address);
-      own.changes.insert(object.changes.begin(), object.changes.end());
-    });
+      ProposedMove& own = by_call.try_emplace({object->root, call}, fresh).first->second;
+      own.objects.push_back(object->address);
+      own.changes.insert(object->changes.begin(), object->changes.end());
+    }
     if (by_call.empty()) findings_.proposals[module].push_back(std::move(move));
     for (auto& [call, own] : by_call) findings_.proposals[call.first].push_back(std::move(own));
   }

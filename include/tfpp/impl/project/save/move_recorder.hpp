@@ -180,13 +180,15 @@ class MoveRecorder {
     const Inventory& after = found->after;
     const MoveFinder& finder = found->finder();
     MoveSuggestions news = has_earlier ? finder.suggestions() : MoveSuggestions();
+    const bool has_merged_moves = std::ranges::any_of(moves, &RecordedMove::is_merged);
     PastMoves past =
         carry_over({{}, root, new_version()}, known, before, after, finder, moves, news);
+    if (saved_.is_merged_or_edited()) add_known_of_modules(past.known, after);
     propose(root, finder, news);
     const bool is_merge = saved_.has_foreign_files();
     if (is_merge) link_branches(root, former, expired, *found, moves, news);
     const AddressFates fates(after, all_statements(after, moves));
-    if (is_merge || past.has_merged) {
+    if (is_merge || has_merged_moves) {
       std::erase_if(news.lost, [&](const MoveWarning& one) { return fates.is_moved(one.address); });
       for (std::vector<RefusedMove>* refused : {&news.refused, &past.refused})
         std::erase_if(*refused,
@@ -203,15 +205,29 @@ class MoveRecorder {
         losses.push_back(loss.needs_answer ? renames.advised(loss) : loss);
         if (fates.is_removed(loss.address)) losses.back().needs_answer = false;
       }
-      protect_renames_in_modules(news.refused, losses);
+      protect_possible_renames(losses, last, next, before, after);
       record_deletions(root, possible, after, news);
     }
     losses.insert(losses.end(), older.losses.begin(), older.losses.end());
     add_missing_moves(root, former, fates);
-    for (ProjectVersion& side : change_.sides()) report_side(root, side.root(former), next, moves);
+    for (ProjectVersion& side : change_.sides())
+      report_side(root, side.root(former), next, moves, fates);
     add_advice(findings_.proposals[root]);
     news.refused.insert(news.refused.end(), past.refused.begin(), past.refused.end());
     findings_.moves[root] = {std::move(news.moves), std::move(news.refused)};
+  }
+
+  /// Adds the moves that a branch has recorded in a module, and so has answered for.
+  void add_known_of_modules(std::vector<MoveStatement>& known, const Inventory& after) const {
+    std::set<std::pair<std::string, std::string>> recorded;
+    for (const RecordedMove& move : manifest_.history.moves)
+      if (assembly_.has_module(move.root)) recorded.emplace(move.from, move.to);
+    for (const MoveStatement& move : after.declarations().moves) {
+      if (move.depth != 0 &&
+          recorded.contains({MoveStatement::text_of_end(suffix_of(move.from, move.depth)),
+                             MoveStatement::text_of_end(suffix_of(move.to, move.depth))}))
+        known.push_back(move);
+    }
   }
 
   /// Notes the new moves that need the user's consent. Those of a merged branch have it already.
@@ -222,21 +238,6 @@ class MoveRecorder {
     for (const SuggestedMove& move : news.moves) starts.insert(move.from);
     for (ProposedMove& move : proposals_of(finder))
       if (starts.contains(move.from)) findings_.proposals[root].push_back(std::move(move));
-  }
-
-  /// A pattern for the instances of a module must not accept a rename inside it that gets no move.
-  static void protect_renames_in_modules(const std::vector<RefusedMove>& refused,
-                                         std::vector<Loss>& losses) {
-    std::set<std::string_view> renamed;
-    for (const RefusedMove& move : refused) {
-      const std::string block = block_address_of(move.from);
-      const std::string_view last = std::string_view(block).substr(block.rfind('.'));
-      if (block.starts_with("module.") &&
-          !block_address_of(move.candidates.front()).ends_with(last))
-        renamed.insert(move.from);
-    }
-    for (Loss& loss : losses)
-      if (renamed.contains(loss.address)) loss.exact_address = exact_entry_for(loss.address);
   }
 
   /// Repeats the losses that an earlier release let pass, although the objects looked renamed.
@@ -274,8 +275,11 @@ class MoveRecorder {
 
   /// Reports what a state loses that has one side of a merge.
   void report_side(const std::string& root, const RootVersion& side, const RootVersion& next,
-                   const std::vector<RecordedMove>& moves) {
+                   const std::vector<RecordedMove>& moves, const AddressFates& fates) {
     std::vector<Loss>& losses = losses_[root];
+    // A side also has lines of the other branch. The digests in the record of a merge are exact.
+    const bool has_digests = saved_.merge().has_value();
+    if (!*side.directory && has_digests) return;
     if (!*side.directory) {
       return losses.push_back({{},
                                "its generated files have errors, so moves may be missing; "
@@ -288,11 +292,18 @@ class MoveRecorder {
     for (const Loss& loss : losses) said.insert(loss.address);
     const Deletions accepted = entry_of(manifest_.history.deleted, root);
     for (Loss loss : objects.losses) {
-      if (accepted.contains(loss.address) || accepted.contains(block_address_of(loss.address)) ||
-          said.contains(loss.address))
+      // A declared address may have another object than the one whose loss was accepted.
+      if (said.contains(loss.address) || (has_digests && !loss.is_certain) ||
+          (!fates.is_kept(loss.address) &&
+           (accepted.contains(loss.address) || accepted.contains(block_address_of(loss.address)))))
         continue;
       if (loss.is_certain) {
-        loss.reason = joined({"a merged branch has it, but ", loss.reason, accept_again});
+        loss.reason = "a merged branch has it, but " + loss.reason;
+        // The other branch may have another object there, whose move its address would cancel.
+        if (fates.is_moved(loss.address)) {
+          loss.exact_address = joined({loss.address, "->", fates.destination_of(loss.address)});
+          loss.is_covered_by_star = true;
+        }
         if (InstanceAddress::parse(loss.address))
           history_.deleted[root][loss.address] = new_version();
       }

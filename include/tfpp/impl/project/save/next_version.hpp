@@ -101,13 +101,13 @@ inline void add_comparison(NextVersion& next, const Assembly& assembly, Unmanage
   unmanaged.run();
   leave_out_unchanged(change, succession, saved);
   MoveRecorder(assembly, saved, change, succession, options, next.history, next.findings).run();
-  add_gaining_roots(next.findings.losses, change, succession);
   add_interruption(next, assembly, saved);
   std::set<std::string> roots = change.after().hand_written();
   for (const auto& [root, state] : change.after().roots())
     next.successors[succession.former_path_of(root)] = *roots.insert(root).first;
   for (const std::string& root : is_idle ? std::set<std::string>() : roots)
-    follow_hand_written_blocks(root, change, saved, options, next.history, next.findings);
+    JoinedBlocks(change, saved, options, next.history, next.findings).follow(root);
+  add_gaining_roots(next.findings.losses, change, succession);
 
   // Whoever edits only hand-written files need not save, so they alone change no record.
   const bool keeps_record = is_idle && last.follows_edits;

@@ -82,7 +82,7 @@ TFPP_INLINE SaveOutcome save_project(const Project& project, const std::string& 
       return save_project(project, folder, options, command);
     }
   }
-  require_merged_manifest(reader, assembly, files, command);
+  require_merged_manifest(reader, assembly, files, command, options.dry_run);
   const SavedFolder saved(reader, files, assembly, version_of_new_moves(options));
   if (const auto whole = with_departed_folders(project, assembly, files, saved)) {
     lock.reset();

@@ -90,6 +90,8 @@ class Question {
     Entries renamed{move_entries(earlier), losses};
     Entries different{.losses = losses};
     for (const Move& move : moves_) {
+      // The start of the move also covers the instances that only a deployment has.
+      different.losses.push_back(RootAddress{move.root, move.from}.text());
       for (const std::string& object : move.objects)
         different.losses.push_back(RootAddress{move.root, object}.text());
       for (const Loss* loss : move.losses) {
@@ -155,7 +157,10 @@ class Question {
   /// A loss of other instances of a block that moves, or of an older state, joins the move's line.
   void list_each_object_once() {
     std::map<RootAddress, Move*> by_start;
-    for (Move& move : moves_) by_start[{move.root, move.from}] = &move;
+    for (Move& move : moves_) {
+      by_start[{move.root, move.from}] = &move;
+      by_start.try_emplace({move.root, block_address_of(move.from)}, &move);
+    }
     std::set<std::string> said;
     std::erase_if(losses_, [&](const Lost& one) {
       if (one.second->subject.empty() && !said.insert(entry_of(one)).second) return true;
@@ -175,7 +180,7 @@ class Question {
     std::string out = move.is_in_doubt ? "; but other values of the variables may still lose it, "
                                          "so read the plan of each deployment"
                                        : "";
-    for (const Loss* loss : move.losses) out += "; but " + loss->reason;
+    for (const Loss* loss : move.losses) out += "; but " + reason_of(*loss);
     return out;
   }
 
@@ -186,7 +191,10 @@ class Question {
   }
 
   static std::string reason_of(const Loss& loss) {
-    return loss.subject.empty() ? loss.reason : joined({loss.subject, ": ", loss.reason});
+    return joined({loss.subject, loss.subject.empty() ? "" : ": ", loss.reason,
+                   loss.is_in_older_state
+                       ? "; accept this once every state has applied the previous version"
+                       : ""});
   }
 
   static std::string line_of(const Lost& loss, bool with_cpp, std::string_view more = {}) {
@@ -194,7 +202,8 @@ class Question {
     const std::string plain =
         own.heir.empty() ? ""
                          : joined({"; if it was renamed to ", own.heir, ", add a moved block"});
-    return joined({RootAddress{loss.first, own.address}.text(), ": ", reason_of(own), more,
+    const std::string& name = own.exact_address.contains("->") ? own.exact_address : own.address;
+    return joined({RootAddress{loss.first, name}.text(), ": ", reason_of(own), more,
                    with_cpp ? own.move_advice + own.scope_advice : plain});
   }
 
@@ -259,14 +268,18 @@ class Question {
                                       std::vector<std::string>& entries, bool with_cpp) const {
     std::map<std::string, std::vector<RootAddress>> by_reason;
     std::map<std::string_view, std::size_t> scopes;
+    std::set<std::string> in_lost_modules;
     for (const auto& [root, loss] : losses_) {
       if (loss->exact_address.empty() && loss->heir.empty())
         by_reason[reason_of(*loss)].push_back({root, loss->address});
       ++scopes[loss->scope_advice];
+      if (!loss->module.empty()) in_lost_modules.insert(RootAddress{root, loss->address}.text());
     }
     std::vector<std::string> out;
     for (const Lost& each : losses_) {
       const Loss& loss = *each.second;
+      if (!loss.module.empty())
+        entries.push_back(RootAddress{each.first, exact_entry_for(loss.module)}.text());
       if (!loss.exact_address.empty() || !loss.heir.empty()) {
         entries.push_back(entry_of(each));
         const std::size_t count = !with_cpp || loss.scope_advice.empty()
@@ -281,7 +294,8 @@ class Question {
       if (listed.size() >= AddressGroups::least_listed) others = earlier;
       for (const RootAddress& one : listed) others.erase(one);
       for (const AddressGroup& group : AddressGroups::of(listed, {others.begin(), others.end()})) {
-        entries.push_back(group.entry);
+        if (group.members.size() != 1 || !in_lost_modules.contains(group.entry))
+          entries.push_back(group.entry);
         out.push_back(joined({group.members.size() == 1 ? group.entry : summary_of(group, listed),
                               ": ", reason_of(loss)}));
       }

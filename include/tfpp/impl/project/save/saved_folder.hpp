@@ -10,9 +10,11 @@
 #include <tfpp/impl/project/folder_reader.hpp>
 #include <tfpp/impl/project/save/folder_boundary.hpp>
 #include <tfpp/impl/project/save/manifest.hpp>
+#include <tfpp/impl/project/save/merge_record.hpp>
 #include <tfpp/write_hcl.hpp>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <charconv>
 #include <cstddef>
@@ -57,6 +59,7 @@ class SavedFolder {
       if (!is_mixed() && !next_.contains(path_in(path, moved_file))) adopt_moves(path, version);
     spare_sources(next_);
     if (has_foreign_files()) adopt_scope_moves();
+    read_merge_record();
   }
 
   [[nodiscard]] const std::string& folder() const noexcept { return reader_->folder(); }
@@ -82,11 +85,12 @@ class SavedFolder {
     return is_listed(path) || is_listed(reader_->without_links(path));
   }
   /// Returns whether a generated configuration file is not as the last save here left it, as after
-  /// a merge or an edit.
+  /// a merge or an edit. After a conflict, any other generated file counts too.
   [[nodiscard]] bool has_foreign_files() const {
     if (!has_foreign_files_) {
       has_foreign_files_ = std::ranges::any_of(committed_.files, [&](const auto& file) {
-        if (!FileName(file.first).is_configuration()) return false;
+        if (!FileName(file.first).is_configuration() && !text(std::string(merge_file)))
+          return false;
         std::optional<FileText> found = committed_text(file.first);
         return !found || !committed_.restore_generated(file.first, *found);
       });
@@ -122,8 +126,10 @@ class SavedFolder {
   [[nodiscard]] const Manifest& committed() const noexcept { return committed_; }
   /// Returns whether the generated files may differ from those that the digests describe.
   [[nodiscard]] bool is_merged_or_edited() const {
-    return committed_.is_merged() || has_foreign_files();
+    return merge_ || committed_.is_merged() || has_foreign_files();
   }
+  /// Returns nothing unless this save follows a conflict in the manifest.
+  [[nodiscard]] const std::optional<MergeRecord>& merge() const noexcept { return merge_; }
   /// Returns whether an interrupted save left no journal, as those of 0.2 and 0.3 did. The manifest
   /// then has the moves of that save, and the files are of no single version.
   [[nodiscard]] bool is_mixed() const noexcept { return manifest_.is_pending && former_.empty(); }
@@ -160,15 +166,16 @@ class SavedFolder {
     return out;
   }
 
-  /// Returns one side of each generated file that has a merge conflict.
+  /// Returns one side of each generated file that has a merge conflict, or a block twice.
   /// @param side See `side_of_conflict`.
   [[nodiscard]] FileContents side_of_merge(char side) const {
     FileContents out;
     for (const auto& [path, fingerprints] : manifest_.files) {
       const std::optional<FileText>& found = committed_text(path);
-      if (found && FileName(path).suffixes != nullptr &&
-          !committed_.accepts(path, found->digest()) && has_conflict(found->str()))
-        out[path].text = side_of(path, found->str(), side);
+      if (!found || FileName(path).suffixes == nullptr || committed_.accepts(path, found->digest()))
+        continue;
+      if (FileText own = side_of(path, found->str(), side); own != *found)
+        out[path].text = std::move(own);
     }
     return out;
   }
@@ -177,7 +184,7 @@ class SavedFolder {
   static FileText side_of(const std::string& path, const std::string& conflict, char side) {
     const std::string lines = side_of_conflict(conflict, side);
     return FileName(path).suffixes == nullptr ? FileText(lines)
-                                              : without_repeated_blocks(path, lines);
+                                              : without_repeated_blocks(path, lines, side);
   }
 
   /// Returns `root` with the configuration files that the user keeps in its folder.
@@ -244,25 +251,32 @@ class SavedFolder {
                  {.withheld = 077});
   }
 
-  /// Returns false and sets `errno` if that fails.
+  /// Removes the journal and the record of a merge. Returns false and sets `errno` if that fails.
   [[nodiscard]] bool remove_journal() const {
     remove_leftovers_of(path_of(""), journal_file);
-    const std::string path = path_of(journal_file);
-    return system::type_of(path) == system::FileType::missing || system::remove_file(path);
+    return std::ranges::all_of(std::array{merge_file, journal_file}, [&](std::string_view name) {
+      return !has(name) || system::remove_file(path_of(name));
+    });
   }
 
  private:
-  /// If both branches have added a block at different places, Git keeps it twice.
-  static FileText without_repeated_blocks(const std::string& path, const std::string& text) {
+  /// If both branches have added a block at different places, Git keeps it twice. The first
+  /// counts as ours, and the last as theirs.
+  /// @param side See `side_of_conflict`.
+  static FileText without_repeated_blocks(const std::string& path, const std::string& text,
+                                          char side = '<') {
     const Loaded file = load(text, {.name = path});
     const auto is_repetition = [](const Diagnostic& one) {
       return one.severity != Severity::error || one.violates(rules::duplicate_declaration);
     };
     if (file || !std::ranges::all_of(file.diagnostics(), is_repetition)) return FileText(text);
     Document once = file.partial();
-    std::set<std::string> seen;
+    std::map<std::string, std::size_t> counts;
+    for (const BlockView& block : once.blocks()) ++counts[block.address()];
+    std::map<std::string, std::size_t> seen;
     erase_where(once, [&](const BlockView& block) {
-      return block.label_count() != 0 && !seen.insert(block.address()).second;
+      const std::string address = block.address();
+      return block.label_count() != 0 && ++seen[address] != (side == '<' ? 1 : counts[address]);
     });
     return FileText(text_in_syntax(once, {.override_file = true}, file_syntax(path)));
   }
@@ -296,6 +310,17 @@ class SavedFolder {
       const std::string root = folder_of(path);
       if (!files.folders.contains(root) && !has_generated_in(root)) manifest_.history.forget(root);
     }
+  }
+
+  /// The record of a merge that was aborted says nothing about the folder.
+  void read_merge_record() {
+    const std::optional<FileText>& conflict = text(std::string(merge_file));
+    const auto is_new = [&](const auto& file) {
+      return !manifest_.files.contains(file.first) && has(file.first);
+    };
+    if (!conflict || (!has_foreign_files() && std::ranges::none_of(next_, is_new))) return;
+    for (auto [root, deleted] : merge_.emplace(conflict->str()).deleted)
+      manifest_.history.deleted[root].merge(deleted);
   }
 
   /// A merge may bring a `moved_scopes.tf.json` that only the other branch's manifest lists.
@@ -389,6 +414,7 @@ class SavedFolder {
   mutable std::optional<bool> has_foreign_files_{};
   Manifest manifest_;
   Manifest committed_{};
+  std::optional<MergeRecord> merge_{};
   std::map<std::string, std::optional<FileText>> former_{};
   std::set<std::string> spared_{};
   std::vector<std::string> handed_back_{};

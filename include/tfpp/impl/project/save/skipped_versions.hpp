@@ -21,13 +21,8 @@ class SkippedVersions {
   SkippedVersions(const RootVersion& last, const RootVersion& next, const Inventory& before,
                   const Inventory& after, const PastMoves& past, const Deletions& deleted,
                   std::vector<MoveStatement> added) {
-    for (const RefusedMove& move : past.refused) {
-      const std::string& to = move.candidates.front();
-      const bool is_current =
-          std::ranges::contains(before.items(), move.from, &InventoryItem::address);
-      add(move.from, joined({"its move to ", to, " is dropped, because ", move.reason}),
-          is_current ? to : "");
-    }
+    for (const RefusedMove& move : past.refused)
+      if (said_.insert(move.from).second) losses.push_back(loss_of(move, is_current(move, before)));
     const std::vector<MoveStatement>& own = after.declarations().moves;
     std::vector<MoveStatement> dropped = without(past.written, own);
     if (!dropped.empty()) add_removed_moves(before, past.written, after, added);
@@ -45,6 +40,19 @@ class SkippedVersions {
     add_reused_addresses(deleted, added);
   }
 
+  /// Returns whether the refused move is one that this save makes.
+  static bool is_current(const RefusedMove& move, const Inventory& before) {
+    return std::ranges::contains(before.items(), move.from, &InventoryItem::address);
+  }
+
+  /// @param call Goes before both addresses, for a move inside a module.
+  static Loss loss_of(const RefusedMove& move, bool is_current, const std::string& call = {}) {
+    const std::string to = call + move.candidates.front();
+    return loss_at(call + move.from,
+                   joined({"its move to ", to, " is dropped, because ", move.reason}),
+                   is_current ? to : "");
+  }
+
   std::vector<Loss> losses{};
 
  private:
@@ -52,13 +60,15 @@ class SkippedVersions {
   /// @param to Is given for a move that the save makes. Its entry then has both ends, because the
   /// old address alone would cancel the move, and the new one may be left in the options from a
   /// deletion.
+  static Loss loss_at(const std::string& address, const std::string& cause, const std::string& to) {
+    return {.address = address,
+            .reason = cause + ", so a state that skips versions may lose it",
+            .exact_address = to.empty() ? exact_entry_for(address) : joined({address, "->", to}),
+            .is_in_older_state = true};
+  }
+
   void add(const std::string& address, const std::string& cause, const std::string& to = {}) {
-    if (!said_.insert(address).second) return;
-    losses.push_back(
-        {.address = address,
-         .reason = cause + "; accept this once every state has applied the previous version",
-         .exact_address = to.empty() ? exact_entry_for(address) : joined({address, "->", to}),
-         .is_in_older_state = true});
+    if (said_.insert(address).second) losses.push_back(loss_at(address, cause, to));
   }
 
   /// Adds each earlier address from which only a `moved` block that is gone has led.
@@ -145,8 +155,7 @@ class SkippedVersions {
       if (!taken.has_around(move.to) && !taken.has_within(move.to)) continue;
       const std::string to = MoveStatement::text_of_end(move.to);
       add(MoveStatement::text_of_end(move.from),
-          joined({"Terraform destroys it in a state that still has the deleted object at ", to}),
-          to);
+          joined({"an earlier version had another object at ", to}), to);
     }
   }
 

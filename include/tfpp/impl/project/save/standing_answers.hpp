@@ -7,12 +7,66 @@
 #include <algorithm>
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
 namespace tfpp::detail {
+
+/// Returns the type of a resource, or `module`.
+inline std::string type_of(const InstanceAddress::Step& step) {
+  return step.name.substr(0, step.name.rfind('.'));
+}
+
+/// Keeps a standing pattern from accepting what may be a rename, although no move is proposed: a
+/// module loses an object and gains a block of its type, or all keys of a block give way to others.
+inline void protect_possible_renames(std::vector<Loss>& losses, const RootVersion& last,
+                                     const RootVersion& next, const Inventory& before,
+                                     const Inventory& after) {
+  if (losses.empty()) return;
+  const auto kind_of = [](InstanceAddress place) {
+    place.steps.back().name = type_of(place.steps.back());
+    return place.without_keys().text();
+  };
+  const Deployment any;
+  std::set<InstanceAddress> blocks;
+  for (const InstanceAddress& place : Inventory(last, &any).state())
+    blocks.insert(place.without_keys());
+  std::set<std::string> gained;
+  for (const InstanceAddress& place : Inventory(next, &any).state())
+    if (place.steps.size() > 1 && !blocks.contains(place.without_keys()))
+      gained.insert(kind_of(place));
+  // For each block that has keys in both versions: whether any of them stays.
+  std::map<InstanceAddress, bool> keeps_key;
+  for (const InstanceAddress& place : before.state()) {
+    for (std::size_t size = 1; size <= place.steps.size(); ++size) {
+      const InstanceAddress own = prefix_of(place, size);
+      const AddressTree& declared = after.declarations().instances;
+      if (declared.has_within(with_last_key(own, any_key)) &&
+          !declared.has_within(with_last_key(own, absent_key)))
+        keeps_key[with_last_key(own, "")] |= after.declarations().may_declare(own);
+    }
+  }
+  // The exact address of a known instance also speaks for those that only a deployment has.
+  std::set<std::string> with_known;
+  for (const Loss& loss : losses)
+    if (loss.is_certain) with_known.insert(block_address_of(loss.address));
+  for (Loss& loss : losses) {
+    if (loss.address.contains(unknown_key) && with_known.contains(block_address_of(loss.address)))
+      continue;
+    const std::optional<InstanceAddress> place =
+        InstanceAddress::parse(exact_entry_for(loss.address));
+    if (!place || !loss.exact_address.empty()) continue;
+    bool may_be_renamed = loss.module.empty() && gained.contains(kind_of(*place));
+    for (std::size_t size = 1; size <= place->steps.size(); ++size)
+      if (const auto own = keeps_key.find(with_last_key(prefix_of(*place, size), ""));
+          own != keeps_key.end())
+        may_be_renamed |= !own->second;
+    if (may_be_renamed) loss.require_exact_or_star();
+  }
+}
 
 /// Decides which objects that look renamed a pattern in `accepted_losses` gives up.
 ///
@@ -79,10 +133,6 @@ class StandingAnswers {
     bool is_of_key = false;
     std::set<std::string> objects{};
   };
-
-  static std::string type_of(const InstanceAddress::Step& step) {
-    return step.name.substr(0, step.name.rfind('.'));
-  }
 
   Answers& answers_;
   const std::string& root_;

@@ -75,6 +75,7 @@ class UnmanagedLosses {
         out.push_back(std::move(loss));
       }
     }
+    protect_possible_renames(out, last, next, found.before, found.after);
     return out;
   }
 
@@ -90,10 +91,11 @@ class UnmanagedLosses {
   }
 
   void add_advice(const std::string& root, const LikelyRename& rename, Loss& loss) {
-    const std::optional<MoveInModule> move = MoveInModule::parse(rename.from, rename.to, root);
-    if (!move) return;
+    const std::optional<InstanceAddress> from = InstanceAddress::parse(rename.from);
+    const std::optional<InstanceAddress> to = InstanceAddress::parse(rename.to);
+    if (!from || !to) return;
     loss.heir = rename.to;
-    loss.move_advice = move->innermost(after_.files()).advice();
+    loss.move_advice = advice_in_module(after_.files(), root, *from, *to);
     loss.exact_address = rename.from;
   }
 

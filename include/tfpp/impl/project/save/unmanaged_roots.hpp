@@ -210,7 +210,9 @@ class UnmanagedRoots {
     UnmanagedLosses modules(change(), next_, saved_);
     std::set<std::string> uncalled = assembly_.modules();
     std::erase_if(uncalled, [&](const std::string& path) {
-      return change().before().files().is_called(path) || !saved_.has_generated_in(path);
+      // The file with the call may be missing or damaged.
+      return change().before().files().is_called(path) || !saved_.has_generated_in(path) ||
+             (saved_.is_merged_or_edited() && change().after().files().is_called(path));
     });
     for (const std::string& path : uncalled)
       if (!change().after().hand_written().contains(path)) add_losses(path, modules);
