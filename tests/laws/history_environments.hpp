@@ -96,7 +96,9 @@ class Environments {
                                           before.address.text(), fate, name_of(stage));
     const auto is_blocked = [&](const Address& block) { return block.covers(before.address); };
     if (std::ranges::any_of(skipped.blocked, is_blocked) ||
-        skipped.accepted.contains(before.name) || skipped.accepted.contains(call_of(before.name)) ||
+        skipped.accepted.contains(before.name) ||
+        skipped.accepted.contains(name_at(before.name, before.address)) ||
+        skipped.accepted.contains(call_of(before.name)) ||
         (is_forgotten && skipped.released.contains(before.name))) {
       record_.note("", event);
     } else {

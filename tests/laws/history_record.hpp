@@ -23,6 +23,11 @@ using Names = std::set<std::string>;
 /// Returns the name of the module instance in `app/o3-o7`, which is `app/o3`.
 inline std::string call_of(const std::string& name) { return name.substr(0, name.find('-')); }
 
+/// Names an object for an answer that holds only while the object is at `address`.
+inline std::string name_at(const std::string& name, const Address& address) {
+  return name + " at " + address.text();
+}
+
 /// A commit, with what the user accepted in its save.
 struct Version {
   Program program{};

@@ -197,7 +197,11 @@ class User {
       // One line may stand for several entries, which then have no line of their own.
       const bool is_listed = line_of(entry) != question.findings.end();
       Finding loss = is_listed ? *line_of(entry) : Finding(entry);
-      if (is_listed && loss.concerns_old_states && has_caught_up) continue;
+      if (is_listed && loss.concerns_old_states && has_caught_up) {
+        // Only another branch can bring an object back to the address.
+        for (const std::string& name : objects_of(loss)) accept({name_at(name, loss.address)});
+        continue;
+      }
       if (!is_listed)
         loss.concerns_old_states =
             std::ranges::any_of(question.findings, &Finding::concerns_old_states);

@@ -165,6 +165,7 @@ class BranchLinks {
     const InstanceAddress to = graph.destination_of(pair.to);
     if (is_settled(from) == is_settled(to)) return std::nullopt;
     const InstanceAddress& stray = is_settled(from) ? to : from;
+    if (given_up_.contains(MoveStatement::text_of_end(stray))) return std::nullopt;
     const std::vector<InstanceAddress> behind = graph.origins_of(stray);
     for (const InstanceAddress& target : graph.origins_of(is_settled(from) ? pair.from : pair.to)) {
       if (has_key(target, any_key) != has_key(stray, any_key) ||

@@ -64,6 +64,8 @@ struct LostObjects {
     const AddressFates fates(after, all);
     const auto none = [](const InventoryItem&) { return false; };
     renames = LikelyRenames(outcome, none, none).by_address();
+    std::map<std::string, std::size_t> arrivals;
+    for (const InventoryItem& item : before.items()) ++arrivals[fates.destination_of(item.address)];
     MoveSuggestions found;
     for (std::size_t i = 0; i < before.items().size(); ++i) {
       const InventoryItem& item = before.items()[i];
@@ -73,7 +75,8 @@ struct LostObjects {
       // the move of the first.
       const bool is_gone =
           fate.kind == MoveOutcome::Kind::gone &&
-          (state == PossibleLosses::State::single || !fates.is_moved(item.address));
+          (state == PossibleLosses::State::single || !fates.is_moved(item.address) ||
+           arrivals[fates.destination_of(item.address)] == 1);
       if (is_gone || fate.kind == MoveOutcome::Kind::replaced)
         found.lost.push_back({item.address, fate.reason});
       if (is_gone && fate.heir != ObjectMatching::none)

@@ -186,7 +186,10 @@ class MoveRecorder {
     if (saved_.is_merged_or_edited()) add_known_of_modules(past.known, after);
     propose(root, finder, news);
     const bool is_merge = saved_.has_foreign_files();
-    if (is_merge) link_branches(root, former, expired, *found, moves, news);
+    if (is_merge) {
+      link_branches(root, former, expired, *found, moves, news);
+      break_cycles(after, moves, past.refused);
+    }
     const AddressFates fates(after, all_statements(after, moves));
     if (is_merge || has_merged_moves) {
       std::erase_if(news.lost, [&](const MoveWarning& one) { return fates.is_moved(one.address); });
@@ -270,7 +273,22 @@ class MoveRecorder {
     for (ProjectVersion& side : change_.sides())
       if (const RootVersion version = side.root(former); *version.directory)
         links.add(Inventory(version), unwanted);
-    links.connect(moves, {{}, root, new_version()}, news, findings_.proposals[root]);
+    std::vector<ProposedMove> guesses;
+    links.connect(moves, {{}, root, new_version()}, news, guesses);
+    findings_.proposals[root].append_range(guesses);
+    // Terraform does not move a whole resource while the state has another one at its target.
+    AddressTree starts;
+    for (const ProposedMove& move : guesses)
+      if (block_address_of(move.from) != block_address_of(move.to))
+        starts.add(InstanceAddress::parse(move.from).value());
+    for (const MoveStatement& move : all_statements(found.after, moves)) {
+      if (move.to.is_module() || !starts.has_within(move.to)) continue;
+      const RefusedMove blocked{move.from.without_keys().text(),
+                                {move.to.without_keys().text()},
+                                "a merged branch may have another object there"};
+      if (move.is_whole() && found.after.declarations().may_declare(move.to))
+        losses_[root].push_back(SkippedVersions::loss_of(blocked, /*is_current=*/true));
+    }
   }
 
   /// Reports what a state loses that has one side of a merge.

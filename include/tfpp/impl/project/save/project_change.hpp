@@ -39,9 +39,7 @@ class ProjectChange {
     }
     for (const std::string& root : assembly.order()) after_.add_root(root);
     before_.add_roots_before(after_);
-    for (const char side : {'<', '='}) {
-      FileContents files = saved.side_of_merge(side);
-      if (files.empty()) break;
+    for (FileContents& files : saved.sides_of_merge()) {
       files.insert(earlier_.begin(), earlier_.end());
       amend(sides_.emplace_back(context_, files), files, next, assembly);
       sides_.back().add_roots_of(before_);
@@ -53,7 +51,7 @@ class ProjectChange {
 
   [[nodiscard]] ProjectVersion& before() noexcept { return before_; }
   [[nodiscard]] ProjectVersion& after() noexcept { return after_; }
-  /// Returns our side and their side of a merge, or nothing if no generated file has a conflict.
+  /// Returns the sides of a merge, or nothing if no generated file has a conflict.
   /// Each also has the other's changes that Git could merge.
   [[nodiscard]] std::list<ProjectVersion>& sides() noexcept { return sides_; }
   /// Returns whether the save changes any file but a `moved.tf.json`.

@@ -95,8 +95,13 @@ class Question {
       for (const std::string& object : move.objects)
         different.losses.push_back(RootAddress{move.root, object}.text());
       for (const Loss* loss : move.losses) {
-        renamed.losses.push_back(entry_of({move.root, loss}));
-        if (!loss->is_in_older_state) different.losses.push_back(renamed.losses.back());
+        // The address of an object would cancel its move, but not that of its module.
+        renamed.losses.push_back(
+            loss->module.empty() || !loss->exact_address.empty()
+                ? entry_of({move.root, loss})
+                : RootAddress{move.root, exact_entry_for(loss->module)}.text());
+        if (!loss->is_in_older_state || loss->address != move.from)
+          different.losses.push_back(renamed.losses.back());
       }
     }
     const auto hidden = std::ranges::find_if(different.losses, [](const std::string& entry) {
@@ -154,19 +159,34 @@ class Question {
     });
   }
 
-  /// A loss of other instances of a block that moves, or of an older state, joins the move's line.
+  /// A loss that may concern an object of a move joins the move's line.
   void list_each_object_once() {
     std::map<RootAddress, Move*> by_start;
+    std::map<RootAddress, Move*> by_block;
     for (Move& move : moves_) {
       by_start[{move.root, move.from}] = &move;
-      by_start.try_emplace({move.root, block_address_of(move.from)}, &move);
+      for (const std::string& object : move.objects) by_start[{move.root, object}] = &move;
+      by_block.try_emplace({move.root, block_address_of(move.from)}, &move);
     }
+    const auto move_of = [&](const std::string& root, const Loss& loss) -> Move* {
+      InstanceAddress part =
+          InstanceAddress::parse(exact_entry_for(loss.address)).value_or(InstanceAddress());
+      for (; !part.steps.empty(); part.steps.pop_back()) {
+        const std::string block = part.without_keys().text();
+        for (const std::string& start : {part.text(), block + part.steps.back().key, block})
+          if (by_start.contains({root, start})) return by_start.at({root, start});
+        if (by_block.contains({root, part.text()})) return by_block.at({root, part.text()});
+        // The module around it may well move without it.
+        if (loss.is_certain) break;
+      }
+      return nullptr;
+    };
     std::set<std::string> said;
     std::erase_if(losses_, [&](const Lost& one) {
       if (one.second->subject.empty() && !said.insert(entry_of(one)).second) return true;
-      const auto move = by_start.find({one.first, exact_entry_for(one.second->address)});
-      if (move != by_start.end()) move->second->losses.push_back(one.second);
-      return move != by_start.end();
+      Move* const move = move_of(one.first, *one.second);
+      if (move != nullptr) move->losses.push_back(one.second);
+      return move != nullptr;
     });
   }
 
@@ -180,7 +200,11 @@ class Question {
     std::string out = move.is_in_doubt ? "; but other values of the variables may still lose it, "
                                          "so read the plan of each deployment"
                                        : "";
-    for (const Loss* loss : move.losses) out += "; but " + reason_of(*loss);
+    std::map<std::string, std::vector<std::string>> by_reason;
+    for (const Loss* loss : move.losses) by_reason[reason_of(*loss)].push_back(loss->address);
+    for (const auto& [reason, addresses] : by_reason)
+      out += joined(
+          {"; but ", addresses == std::vector{move.from} ? "" : listed(addresses) + ": ", reason});
     return out;
   }
 

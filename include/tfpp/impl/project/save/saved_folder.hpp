@@ -21,6 +21,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <string>
 #include <string_view>
@@ -100,7 +101,7 @@ class SavedFolder {
   /// Returns whether a save of `next` changes any file but a `moved.tf.json`, or finishes a merge.
   /// @param earlier The result of `files(next)`.
   [[nodiscard]] bool is_changed_by(const FileContents& next, const FileContents& earlier) const {
-    return !side_of_merge('<').empty() || std::ranges::any_of(next, [&](const auto& file) {
+    return !sides_of_merge().empty() || std::ranges::any_of(next, [&](const auto& file) {
       const auto same = earlier.find(file.first);
       return same == earlier.end() || same->second.text != file.second.text;
     }) || std::ranges::any_of(earlier, [&](const auto& file) {
@@ -150,7 +151,7 @@ class SavedFolder {
     for (const auto& [path, fingerprints] : manifest_.files) {
       if (std::optional<FileText> found = committed_text(path)) {
         committed_.restore_generated(path, *found);
-        // A conflict is no version that anyone has applied; see `side_of_merge`.
+        // A conflict is no version that anyone has applied; see `sides_of_merge`.
         if (!FileName(path).is_configuration() || committed_.accepts(path, found->digest())) {
           out[path].text = *found;
         } else if (!has_conflict(found->str())) {
@@ -166,25 +167,42 @@ class SavedFolder {
     return out;
   }
 
-  /// Returns one side of each generated file that has a merge conflict, or a block twice.
-  /// @param side See `side_of_conflict`.
-  [[nodiscard]] FileContents side_of_merge(char side) const {
-    FileContents out;
+  /// Says which block counts if a file has one name twice.
+  enum class Copy : bool { first, last };
+
+  /// Returns each version of the generated files that have a merge conflict, or a block twice.
+  [[nodiscard]] std::vector<FileContents> sides_of_merge() const {
+    std::vector<FileContents> sides(4);
     for (const auto& [path, fingerprints] : manifest_.files) {
       const std::optional<FileText>& found = committed_text(path);
       if (!found || FileName(path).suffixes == nullptr || committed_.accepts(path, found->digest()))
         continue;
-      if (FileText own = side_of(path, found->str(), side); own != *found)
-        out[path].text = std::move(own);
+      auto next = sides.begin();
+      for (const char side : {'<', '='}) {
+        for (const Copy copy : {Copy::first, Copy::last}) {
+          FileContents& files = *next++;
+          if (FileText own = side_of(path, found->str(), side, copy); own != *found)
+            files[path].text = std::move(own);
+        }
+      }
+    }
+    std::vector<FileContents> out;
+    for (FileContents& files : sides) {
+      const auto is_same = [&](const FileContents& other) {
+        return std::ranges::equal(files | std::views::values, other | std::views::values, {},
+                                  &FileContent::text, &FileContent::text);
+      };
+      if (!files.empty() && std::ranges::none_of(out, is_same)) out.push_back(std::move(files));
     }
     return out;
   }
 
   /// Returns one side of the `conflict` in the file at `path`.
-  static FileText side_of(const std::string& path, const std::string& conflict, char side) {
+  static FileText side_of(const std::string& path, const std::string& conflict, char side,
+                          Copy copy = Copy::first) {
     const std::string lines = side_of_conflict(conflict, side);
     return FileName(path).suffixes == nullptr ? FileText(lines)
-                                              : without_repeated_blocks(path, lines, side);
+                                              : without_repeated_blocks(path, lines, copy);
   }
 
   /// Returns `root` with the configuration files that the user keeps in its folder.
@@ -260,11 +278,10 @@ class SavedFolder {
   }
 
  private:
-  /// If both branches have added a block at different places, Git keeps it twice. The first
-  /// counts as ours, and the last as theirs.
-  /// @param side See `side_of_conflict`.
+  /// If both branches have added a block at different places, Git keeps it twice. Either may
+  /// be in a state.
   static FileText without_repeated_blocks(const std::string& path, const std::string& text,
-                                          char side = '<') {
+                                          Copy copy = Copy::first) {
     const Loaded file = load(text, {.name = path});
     const auto is_repetition = [](const Diagnostic& one) {
       return one.severity != Severity::error || one.violates(rules::duplicate_declaration);
@@ -276,7 +293,8 @@ class SavedFolder {
     std::map<std::string, std::size_t> seen;
     erase_where(once, [&](const BlockView& block) {
       const std::string address = block.address();
-      return block.label_count() != 0 && ++seen[address] != (side == '<' ? 1 : counts[address]);
+      return block.label_count() != 0 &&
+             ++seen[address] != (copy == Copy::first ? 1 : counts[address]);
     });
     return FileText(text_in_syntax(once, {.override_file = true}, file_syntax(path)));
   }

@@ -101,10 +101,20 @@ class SkippedVersions {
     }
     for (std::size_t age = 1; age < older.size(); ++age) {
       const std::vector<InstanceAddress> reached = now.apply(older[age]);
-      for (std::size_t i = 0; i < reached.size(); ++i)
-        if (reached[i] != targets[objects[age][i]])
-          add(older[age][i].text(),
-              joined({"its moved block to ", state[objects[age][i]].text(), " is gone"}));
+      for (std::size_t i = 0; i < reached.size(); ++i) {
+        if (reached[i] == targets[objects[age][i]]) continue;
+        InstanceAddress from = older[age][i];
+        InstanceAddress to = state[objects[age][i]];
+        // A module that stays behind is named once, and so with what another branch adds to it.
+        for (std::size_t size = older[age][i].steps.size() - 1; size != 0; --size) {
+          const InstanceAddress module = prefix_of(older[age][i], size);
+          const InstanceAddress moved = then.destination_of(module);
+          if (now.destination_of(module) == now.destination_of(moved)) continue;
+          from = module;
+          to = moved;
+        }
+        add(from.text(), joined({"its moved block to ", to.text(), " is gone"}));
+      }
     }
     // A remote module hides the objects that have moved into it.
     for (const MoveStatement& move : without(then.statements(), now.statements())) {
