@@ -9,6 +9,7 @@
 
 #include <cstddef>
 #include <filesystem>
+#include <format>
 #include <string>
 
 namespace unchanged_blocks_tests {
@@ -35,9 +36,10 @@ BOOST_AUTO_TEST_SUITE(unchanged_blocks)
 BOOST_AUTO_TEST_CASE(a_repeated_block_may_read_built_in_names_and_iterators) {
   std::size_t count = 0;
   for (const std::string name : {"action", "data", "ephemeral", "provider", "terraform"}) {
-    const std::string block = "resource t_a a {\ncount = 2\nname = local.name\ndynamic " + name +
-                              " {\nfor_each = [path.module]\ncontent { type = " + name +
-                              ".value }\n}\n}\n";
+    const std::string block = std::format(
+        "resource t_a a {{\ncount = 2\nname = local.name\n"
+        "dynamic {0} {{\nfor_each = [path.module]\ncontent {{ type = {0}.value }}\n}}\n}}\n",
+        name);
     const Root root = Root("prod").file(
         "main.tf", block +
                        "locals { name = terraform.workspace }\n"

@@ -25,6 +25,7 @@ inline std::vector<Loss> all_losses(MoveSuggestions found, const PossibleLosses&
                                     const std::vector<MoveStatement>& moves,
                                     PossibleLosses::State state) {
   std::vector<Loss> out;
+  out.reserve(found.lost.size());
   for (const MoveWarning& object : found.lost)
     out.push_back({.address = object.address, .reason = object.reason, .is_certain = true});
   const MoveSuggestions certain{.lost = found.lost};

@@ -15,7 +15,6 @@
 #include <cstddef>
 #include <map>
 #include <memory>
-#include <numeric>
 #include <optional>
 #include <ranges>
 #include <set>
@@ -67,8 +66,10 @@ struct Manifest {
 
   [[nodiscard]] std::string checksum() const {
     std::string all;
-    for (const auto& [path, fingerprints] : files)
-      all = std::accumulate(fingerprints.begin(), fingerprints.end(), std::move(all) + path);
+    for (const auto& [path, fingerprints] : files) {
+      all += path;
+      for (const std::string& one : fingerprints) all += one;
+    }
     return joined({checksum_start, fingerprint(all)});
   }
   /// Returns whether no save wrote these files together, because Git has merged two manifests.

@@ -160,9 +160,9 @@ class UnchangedBlocks {
            may_read_changed_file(now);
   }
 
-  void add_reader(const std::string& address, const std::string& reader) {
-    reach(address);
-    readers_[address].push_back(reader);
+  void add_reader(const std::string& read, const std::string& address) {
+    reach(read);
+    readers_[read].push_back(address);
   }
 
   static std::vector<BlockReference> references_from(const BlockView& block) {
