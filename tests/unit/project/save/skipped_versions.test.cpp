@@ -113,6 +113,18 @@ BOOST_AUTO_TEST_CASE(a_move_in_a_module_to_an_address_that_an_older_state_fills_
   settle(next, {"once every state has applied the previous version"});
 }
 
+BOOST_AUTO_TEST_CASE(a_move_to_the_start_of_a_deleted_moved_block_is_asked_about) {
+  const Document kept = with(database("new", 1));
+  const Project last = in_root(kept, database("old", 2));
+  for (const bool is_one_change : {false, true}) {
+    const SavedProject own;
+    own.save(in_root(database("old", 1), database("b", 2)));
+    own.save(in_root(kept, database("b", 2), Moved("terraform_data.old", "terraform_data.new")));
+    if (!is_one_change) own.settle(in_root(kept, database("b", 2)), {"terraform_data.old: "});
+    own.settle(last, {"prod:terraform_data.b->terraform_data.old"});
+  }
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace skipped_versions_tests

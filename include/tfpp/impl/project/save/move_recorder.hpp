@@ -212,6 +212,8 @@ class MoveRecorder {
       record_deletions(root, possible, after, news);
     }
     losses.insert(losses.end(), older.losses.begin(), older.losses.end());
+    for (const std::string& address : older.stranded)
+      history_.deleted[root][address] = new_version();
     add_missing_moves(root, former, fates);
     for (ProjectVersion& side : change_.sides())
       report_side(root, side.root(former), next, moves, fates);

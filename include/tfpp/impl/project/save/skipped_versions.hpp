@@ -37,6 +37,8 @@ class SkippedVersions {
     added.insert(added.end(), own.begin(), own.end());
     added = without(without(std::move(added), past.known), past.written);
     add_removed_forgets(before.declarations(), after.declarations(), added, dropped);
+    for (const Loss& loss : losses)
+      if (!loss.exact_address.contains("->")) stranded.emplace_back(loss.exact_address);
     add_reused_addresses(deleted, added);
   }
 
@@ -54,6 +56,8 @@ class SkippedVersions {
   }
 
   std::vector<Loss> losses{};
+  /// The addresses from which no move leads on any more.
+  std::vector<std::string> stranded{};
 
  private:
   /// Only the user knows which states lag behind, so no pattern answers this.
@@ -155,8 +159,9 @@ class SkippedVersions {
     }
   }
 
-  /// Adds each new move to an address at which an older state still has a deleted object.
-  void add_reused_addresses(const Deletions& deleted, const std::vector<MoveStatement>& news) {
+  /// Adds each new move to an address at which an older state may still have another object.
+  void add_reused_addresses(Deletions deleted, const std::vector<MoveStatement>& news) {
+    for (const std::string& address : stranded) deleted.emplace(address, 0);
     AddressTree taken;
     for (const auto& [address, version] : deleted)
       if (const std::optional<InstanceAddress> parsed = InstanceAddress::parse(address))
