@@ -93,7 +93,8 @@ class SavedFolder {
         if (!FileName(file.first).is_configuration() && !text(std::string(merge_file)))
           return false;
         std::optional<FileText> found = committed_text(file.first);
-        return !found || !committed_.restore_generated(file.first, *found);
+        return found ? !committed_.restore_generated(file.first, *found)
+                     : !is_written_again(file.first, next_);
       });
     }
     return *has_foreign_files_;
@@ -159,9 +160,8 @@ class SavedFolder {
         } else if (next.contains(path)) {
           out[path].text = next.at(path).text;
         }
-      } else if (const auto same = next.find(path);
-                 same != next.end() && committed_.accepts(path, same->second.text.digest())) {
-        out[path].text = same->second.text;
+      } else if (is_written_again(path, next)) {
+        out[path].text = next.at(path).text;
       }
     }
     return out;
@@ -278,6 +278,15 @@ class SavedFolder {
   }
 
  private:
+  /// Returns whether `next` has a file as the last save wrote it, apart from a layout that was
+  /// kept. Deleting such a file hides no change.
+  [[nodiscard]] bool is_written_again(const std::string& path, const FileContents& next) const {
+    const auto file = next.find(path);
+    if (file == next.end()) return false;
+    const std::string digest = file->second.text.digest();
+    return committed_.accepts(path, digest) || committed_.layout_mark_of(path).ends_with(digest);
+  }
+
   /// If both branches have added a block at different places, Git keeps it twice. Either may
   /// be in a state.
   static FileText without_repeated_blocks(const std::string& path, const std::string& text,
