@@ -4,8 +4,6 @@
 #include <tfpp/impl/project/refactor/earlier_moves.hpp>
 #include <tfpp/impl/project/save/merged_moves.hpp>
 
-#include <set>
-#include <string>
 #include <utility>
 #include <vector>
 
@@ -53,14 +51,6 @@ inline PastMoves carry_over(const RecordedMove& blank, const std::vector<MoveSta
   fit({statements_of(moves), after.declarations().moves, after, after,
        MoveFinder(after, after, {.by_content = false, .implied = MoveGraph::Implied::ignored})});
   break_cycles(after, moves, past.refused);
-  const AddressFates fates(after, all_statements(after, moves));
-  std::set<std::string> targets;
-  for (const RecordedMove& move : moves) targets.insert(move.to);
-  // A new move that has given way to theirs must not be offered.
-  std::erase_if(news.moves, [&](const SuggestedMove& move) {
-    return !targets.contains(move.to) &&
-           fates.destination_of(move.from) != fates.destination_of(move.to);
-  });
   return past;
 }
 
