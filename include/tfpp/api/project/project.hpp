@@ -144,7 +144,8 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
   ///
   /// The folder's `.tfpp-manifest.json` lists the generated files. If a save is interrupted, the
   /// next one starts from the last complete version. A second save into the folder waits for a
-  /// minute.
+  /// minute. If the manifest has a merge conflict, the save copies it to `.tfpp-merge`, and throws
+  /// with the steps that finish the merge.
   ///
   /// @throws Error before anything changes, if someone else wrote or changed a file that would be
   ///   replaced or removed, if the source of a copy would change, if a link leads out of the

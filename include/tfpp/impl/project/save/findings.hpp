@@ -35,7 +35,7 @@ inline std::string exact_entry_for(const std::string& address) {
   return out;
 }
 
-/// What a save may cost.
+/// An object or a state that a save may lose.
 struct Loss {
   /// That of an object, or `state_address`. It is empty for a whole root.
   std::string address{};
@@ -68,7 +68,8 @@ struct Loss {
     return {.reason = std::move(reason), .subject = std::move(subject), .needs_answer = false};
   }
 
-  /// A pattern for some objects may be older than this change, but `*` means every loss.
+  /// Lets only the exact address or `*` accept the loss. Any other pattern may have been written
+  /// for an earlier change.
   void require_exact_or_star() {
     is_covered_by_star = is_covered_by_star || exact_address.empty();
     exact_address = exact_entry_for(address);

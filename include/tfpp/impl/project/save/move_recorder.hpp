@@ -278,17 +278,23 @@ class MoveRecorder {
     std::vector<ProposedMove> guesses;
     links.connect(moves, {{}, root, new_version()}, news, guesses);
     findings_.proposals[root].append_range(guesses);
-    // Terraform does not move a whole resource while the state has another one at its target.
+    add_blocked_moves(root, guesses, found.after, moves);
+  }
+
+  /// Terraform does not move a whole resource while the state has another one at its target. This
+  /// adds the moves whose targets may still hold an object that one of the `guesses` takes away.
+  void add_blocked_moves(const std::string& root, const std::vector<ProposedMove>& guesses,
+                         const Inventory& after, const std::vector<RecordedMove>& moves) {
     AddressTree starts;
     for (const ProposedMove& move : guesses)
       if (block_address_of(move.from) != block_address_of(move.to))
         starts.add(InstanceAddress::parse(move.from).value());
-    for (const MoveStatement& move : all_statements(found.after, moves)) {
+    for (const MoveStatement& move : all_statements(after, moves)) {
       if (move.to.is_module() || !starts.has_within(move.to)) continue;
       const RefusedMove blocked{move.from.without_keys().text(),
                                 {move.to.without_keys().text()},
                                 "a merged branch may have another object there"};
-      if (move.is_whole() && found.after.declarations().may_declare(move.to))
+      if (move.is_whole() && after.declarations().may_declare(move.to))
         losses_[root].push_back(SkippedVersions::loss_of(blocked, /*is_current=*/true));
     }
   }
