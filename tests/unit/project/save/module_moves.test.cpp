@@ -154,6 +154,24 @@ BOOST_AUTO_TEST_CASE(the_answer_for_different_objects_covers_the_keys_of_every_d
   BOOST_TEST(moves("m") + moves("prod") == "");
 }
 
+BOOST_AUTO_TEST_CASE(no_entry_in_the_answer_for_a_rename_cancels_its_move) {
+  const auto version = [](const char* name, const Value& tenants) {
+    return Project().add(
+        LocalModule("m").add(Variable("owner"), Resource("t_db", name).set("owner", var("owner"))),
+        Root("prod").add(Module("m").source("../m").for_each(tenants).set("owner", each::value)));
+  };
+  save(version("a", Object{{"x", "ann"}}));
+  settle(version("a", Object{{"y", "ann"}}), {R"(module.m["x"] -> module.m["y"])"});
+  // An older state still has ann's database under the key that bob now gets.
+  const Project reused = version("b", Object{{"y", "ann"}, {"x", "bob"}});
+  const std::string question = asked(reused);
+  ProjectOptions different = tfpp_test::answer_for_different_objects(question);
+  different.dry_run = true;
+  BOOST_TEST(reused.save(top.path(), different).unaccepted.empty(), question);
+  settle(reused, {"module.m.t_db.a -> module.m.t_db.b"});
+  BOOST_TEST(says(moves("m"), {from_a}), question);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace module_moves_tests

@@ -499,6 +499,18 @@ BOOST_AUTO_TEST_CASE(a_hand_written_block_that_joins_the_program_under_a_new_nam
   BOOST_TEST(prod(database("orders")).is_current(top.path()));
 }
 
+BOOST_AUTO_TEST_CASE(a_hand_written_block_is_followed_however_long_its_address_is) {
+  const std::string call(450, 'c');
+  const auto version = [&](const Document& inside) {
+    return prod(Module(call).source("../m"))
+        .add(LocalModule("m").add(Variable("v").default_(1), inside));
+  };
+  top.write({{"m/hand.tf", "resource t_db db {}"}});
+  save(version({}));
+  top.write({{"m/hand.tf", ""}});
+  BOOST_TEST(says(asked(version(Document().add(database("orders")))), {call + ".t_db.db"}));
+}
+
 BOOST_AUTO_TEST_CASE(a_hand_written_block_whose_keys_or_root_change_is_asked_about_without_a_move) {
   top.write({{"prod/hand.tf", "resource t_db db {}"}});
   save(prod());

@@ -273,6 +273,13 @@ BOOST_AUTO_TEST_CASE(a_new_root_may_take_the_state_of_a_workspace) {
     BOOST_TEST(says(second_save(each.workspace).text(),
                     {"a certain workspace", "the state of a workspace of a"}),
                each.backend);
+    const Folder asked;
+    save(first, asked);
+    const Project taking =
+        Project().add(first, root_with("b", "y").backend(each.backend, each.workspace));
+    BOOST_TEST(tfpp_test::rejects([&] { return taking.save(asked.path()); },
+                                  {"needs your answer", "b:state"}),
+               each.backend);
     const SaveReport apart = second_save(each.other);
     BOOST_TEST((apart.moves.empty() && apart.warnings.empty()), apart);
   }

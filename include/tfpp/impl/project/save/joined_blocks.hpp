@@ -31,7 +31,13 @@ class JoinedBlocks {
   /// Updates `History::hand_written_blocks` for a root, and asks about the blocks that are gone.
   void follow(const std::string& root) {
     if (!change_.after().files().load(root)) return;
+    is_incomplete_ = false;
     const Blocks by_hand = blocks_of(change_.after(), root, /*is_generated=*/false);
+    if (is_incomplete_ && !by_hand.empty())
+      findings_.losses[root].push_back(
+          {{},
+           joined({"it makes more than ", std::to_string(most_calls),
+                   " module calls, so a hand-written block may be gone unnoticed"})});
     std::set<std::string> recorded = std::exchange(history_.hand_written_blocks[root], {});
     for (const auto& [address, entry] : by_hand) history_.hand_written_blocks[root].insert(entry);
     if (by_hand.empty()) history_.hand_written_blocks.erase(root);
@@ -58,6 +64,8 @@ class JoinedBlocks {
   /// block.
   using Blocks = std::map<std::string, std::string>;
 
+  static constexpr std::size_t most_calls = 100'000;
+
   static InstanceAddress parsed(const std::string& block) {
     return InstanceAddress::parse(block).value_or(InstanceAddress{{{block}}});
   }
@@ -65,11 +73,12 @@ class JoinedBlocks {
   /// Returns the hand-written, or else the generated, resources and module calls, at any depth.
   Blocks blocks_of(ProjectVersion& version, const std::string& folder, bool is_generated,
                    const std::string& start = {}) {
-    // Modules may call each other in a cycle.
-    constexpr std::size_t most_folders = 100'000;
-    constexpr std::size_t longest_path = 400;
     Blocks out;
-    if (++visited_ > most_folders || start.size() > longest_path) return out;
+    if (start.empty()) calls_left_ = most_calls;
+    if (calls_left_ == 0) is_incomplete_ = true;
+    // Modules may call each other in a cycle.
+    if (calls_left_ == 0 || !open_.insert(folder).second) return out;
+    --calls_left_;
     const auto add = [&](const BlockView& block) {
       const std::string address = start + block.address();
       out.emplace(address,
@@ -86,6 +95,7 @@ class JoinedBlocks {
                               joined({start, call.address(), "."})));
       }
     }
+    open_.erase(folder);
     return out;
   }
 
@@ -149,7 +159,10 @@ class JoinedBlocks {
   const ProjectOptions& options_;
   History& history_;
   SaveFindings& findings_;
-  std::size_t visited_ = 0;
+  /// The folders that `blocks_of` is in.
+  std::set<std::string> open_{};
+  std::size_t calls_left_ = 0;
+  bool is_incomplete_ = false;
 };
 
 }  // namespace tfpp::detail

@@ -192,11 +192,11 @@ inline std::set<RootAddress> earlier_objects(ProjectChange& change) {
   return out;
 }
 
-/// Works out what a save would write and report. Changes nothing in the folder.
+/// Works out what a save would write and report, apart from the files with the recorded moves.
 /// @param rendered The files of `assembly`, without moves.
 /// @throws Error if two roots have one state.
-inline NextVersion next_version(Assembly& assembly, FileContents rendered, const SavedFolder& saved,
-                                const ProjectOptions& options) {
+inline NextVersion next_version(const Assembly& assembly, FileContents rendered,
+                                const SavedFolder& saved, const ProjectOptions& options) {
   const FolderRoots roots(assembly, saved, options.write.target);
   NextVersion next{saved.without_sources(std::move(rendered)),
                    saved.history(),
@@ -227,7 +227,9 @@ inline NextVersion next_version(Assembly& assembly, FileContents rendered, const
   } else {
     add_comparison(next, assembly, unmanaged, saved, options, is_idle);
   }
+  Answers answers(options);
   for (auto& [root, losses] : next.findings.losses) {
+    spare_new_moves(root, next.findings, answers);
     for (Loss& loss : losses) {
       // A save that changes no file causes no loss, unless it drops a move or completes a merge.
       if (is_idle && !loss.is_in_older_state && !saved.is_merged_or_edited())
@@ -237,7 +239,6 @@ inline NextVersion next_version(Assembly& assembly, FileContents rendered, const
     }
   }
   if (may_be_long(next.findings)) next.earlier_objects = earlier_objects(unmanaged.change());
-  add_moved_files(next, assembly, saved, options);
   return next;
 }
 

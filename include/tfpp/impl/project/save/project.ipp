@@ -89,7 +89,8 @@ TFPP_INLINE SaveOutcome save_project(const Project& project, const std::string& 
     return save_project(*whole, folder, options, command);
   }
 
-  const NextVersion next = next_version(assembly, std::move(files), saved, options);
+  NextVersion next = next_version(assembly, files, saved, options);
+  add_moved_files(next, assembly, saved, options);
   FolderUpdate update(saved, next.files, next.layout_marks, options.dry_run,
                       assembly.schemas_for(options.write.schemas.get()));
   SaveReport report = report_of(update, next.findings, saved, options.dry_run);
@@ -99,7 +100,19 @@ TFPP_INLINE SaveOutcome save_project(const Project& project, const std::string& 
   const DeletedFiles deleted(report.removed, next.files, next.successors, saved, answers.losses);
   const Question question(next.findings, deleted, answers);
   report.unaccepted = question.lines();
-  const std::string refusal = question.empty() ? "" : question.text(next.earlier_objects, command);
+  // A move also keeps an object under the addresses that it has in other states. Only a comparison
+  // without the move shows these.
+  const auto still_lost = [&](const std::vector<std::string>& entries) {
+    if (!saved.is_merged_or_edited() && !question.doubts_a_move())
+      return std::vector<std::string>();
+    ProjectOptions answered = options;
+    answered.accepted_losses.append_range(entries);
+    const NextVersion unmoved = next_version(assembly, files, saved, answered);
+    Answers all(answered);
+    return Question(unmoved.findings, deleted, all).loss_entries(unmoved.earlier_objects);
+  };
+  const std::string refusal =
+      question.empty() ? "" : question.text(next.earlier_objects, command, still_lost);
   if (options.dry_run) return {std::move(report), refusal};
 
   const std::string start = joined({"cannot save the project in ", text::printable(folder), ": "});

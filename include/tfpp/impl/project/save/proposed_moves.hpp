@@ -3,12 +3,14 @@
 
 #include <tfpp/impl/language/credentials/secret_text.hpp>
 #include <tfpp/impl/project/refactor/move_finder.hpp>
+#include <tfpp/impl/project/save/answers.hpp>
 #include <tfpp/impl/project/save/findings.hpp>
 #include <tfpp/impl/project/save/rename_advice.hpp>
 
 #include <algorithm>
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -66,6 +68,39 @@ inline void add_advice(std::vector<ProposedMove>& moves) {
   for (ProposedMove& move : moves) {
     const Loss own = all.advised({move.from});
     if (move.advice.empty() || !own.scope_advice.empty()) move.advice = own.warning().reason;
+  }
+}
+
+/// Returns the starts of the moves that take the object at an address, the narrowest last. A move
+/// in a module names no instance of that module.
+inline std::vector<std::string> starts_for(const std::optional<InstanceAddress>& address) {
+  if (!address) return {};
+  const std::string block = address->without_keys().text();
+  return {block, block + address->steps.back().key, address->text()};
+}
+
+/// The address of an object among the accepted losses cancels its move. So a possible loss at the
+/// start of a new move gets an entry with both ends, which leaves the move alone.
+inline void spare_new_moves(const std::string& root, SaveFindings& findings, Answers& answers) {
+  std::map<std::string, std::string> targets;
+  std::set<std::string> objects;
+  for (const SuggestedMove& move : entry_of(findings.moves, root).moves)
+    targets.emplace(move.from, move.to);
+  for (const ProposedMove& move : entry_of(findings.proposals, root)) {
+    targets.emplace(move.from, move.to);
+    objects.insert_range(move.objects);
+  }
+  for (Loss& loss : findings.losses[root]) {
+    // The answer to a proposal also stands for a doubt about one of its objects.
+    if (targets.empty() || loss.is_certain || answers.accepts(root, loss) ||
+        (!loss.is_in_older_state && objects.contains(loss.address)))
+      continue;
+    const std::string entry = loss.exact_address.empty() ? loss.address : loss.exact_address;
+    for (const std::string& start : starts_for(InstanceAddress::parse(entry))) {
+      if (!targets.contains(start)) continue;
+      loss.is_covered_by_star = loss.is_covered_by_star || loss.exact_address.empty();
+      loss.exact_address = joined({entry, "->", targets.at(start)});
+    }
   }
 }
 

@@ -13,6 +13,7 @@
 #include <cstddef>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <string>
 #include <string_view>
@@ -59,11 +60,24 @@ class Question {
     return out;
   }
 
+  /// Returns whether a loss shares the line of a move.
+  [[nodiscard]] bool doubts_a_move() const {
+    return std::ranges::any_of(moves_, [](const Move& move) { return !move.losses.empty(); });
+  }
+
+  /// Returns the entries that accept its losses.
+  [[nodiscard]] std::vector<std::string> loss_entries(const std::set<RootAddress>& earlier) const {
+    std::vector<std::string> out;
+    loss_lines(earlier, out, /*with_cpp=*/false);
+    return out;
+  }
+
   /// Returns the message. It ends with the answers, and has advice in C++ only for a program.
   /// @param earlier The objects of the earlier version; see `NextVersion`.
   /// @param command The command line of this save, or nothing if a program has called it.
-  [[nodiscard]] std::string text(const std::set<RootAddress>& earlier,
-                                 const std::string& command) const {
+  /// @param still_lost Gets entries for `accepted_losses`, and returns those that they still lack.
+  [[nodiscard]] std::string text(const std::set<RootAddress>& earlier, const std::string& command,
+                                 const auto& still_lost) const {
     const bool with_cpp = command.empty();
     std::vector<std::string> losses;
     std::string out = "nothing was written, because this change needs your answer.\n";
@@ -104,6 +118,7 @@ class Question {
           different.losses.push_back(renamed.losses.back());
       }
     }
+    different.losses.append_range(still_lost(different.losses));
     const auto hidden = std::ranges::find_if(different.losses, [](const std::string& entry) {
       return without_passwords(entry) != entry;
     });
@@ -172,8 +187,7 @@ class Question {
       InstanceAddress part =
           InstanceAddress::parse(exact_entry_for(loss.address)).value_or(InstanceAddress());
       for (; !part.steps.empty(); part.steps.pop_back()) {
-        const std::string block = part.without_keys().text();
-        for (const std::string& start : {part.text(), block + part.steps.back().key, block})
+        for (const std::string& start : starts_for(part) | std::views::reverse)
           if (by_start.contains({root, start})) return by_start.at({root, start});
         if (by_block.contains({root, part.text()})) return by_block.at({root, part.text()});
         // The module around it may well move without it.

@@ -86,10 +86,13 @@ class StateSuccession {
     for (const auto& [root, place] : new_places_) {
       const std::string owner = by_place_.contains(place.key) ? "" : owner_of(place, root);
       if (owner.empty()) continue;
-      out[root].push_back(Loss::note(
-          owner, joined({root,
-                         " uses its location now; objects there that no file declared before this "
-                         "save get no moves and may be destroyed, so read the plan"})));
+      // Only the states of the saved roots are known to hold objects that this root lacks.
+      out[root].push_back(
+          {.address = std::string(state_address),
+           .reason = root + " uses its location now; objects there that it did not declare before "
+                            "this save get no moves and may be destroyed, so read the plan",
+           .subject = owner,
+           .needs_answer = !by_workspace_.owners_of(place.key).empty()});
     }
     for (const auto& [root, earlier] : before_) {
       const auto heir = heirs.find(root);
