@@ -111,11 +111,7 @@ class History {
       is_harmless = is_harmless && made.is_harmless;
     }
     const std::string place = program.blocks.at(*touched.begin()).place;
-    // Without its file, only the address and the trigger of an object are on record.
-    const auto needs_file = [&](const auto& entry) {
-      return entry.second.place == place && entry.second.identity == Identity::input;
-    };
-    if (supply_.one_in(15) && std::ranges::none_of(program.blocks, needs_file)) {
+    if (supply_.one_in(15)) {
       const std::array<std::string, 3> names{program.file, "moved.tf.json", "prod.tfvars"};
       const std::string file = place + '/' + (random_.flip() ? names[0] : random_.pick(names));
       if (std::filesystem::remove(repository_.folder() / file)) {

@@ -37,13 +37,12 @@ class User {
 
   /// Saves, and follows what the generator prints. Returns whether it asked a question.
   bool save() {
-    for (const auto& [address, name] : ancestry_.previous()) {
-      if (version_.program.has_removed_line(Status::removed, address))
-        version_.accepted.insert(name);
-      if (version_.program.has_removed_line(Status::released, address))
-        version_.released.insert(name);
+    Reply reply = run({"generate"});
+    if (reply.text.contains("restore the file and save again")) {
+      was_asked_ = true;
+      repository_.run("git checkout -q -- .");
+      reply = run({"generate"});
     }
-    const Reply reply = run({"generate"});
     if (!reply.merge_steps.empty()) ++record_.tally["conflicts in the manifest"];
     for (const std::string& step : reply.merge_steps) {
       if (step.starts_with("git ")) {
@@ -55,6 +54,7 @@ class User {
     if (reply.merge_steps.empty()) settle(reply);
     version_.files = repository_.files();
     check_moves();
+    accept_removed();
     return was_asked_;
   }
 
@@ -249,6 +249,19 @@ class User {
                        parse_address(place, block.at("to").as_string())});
     }
     return out;
+  }
+
+  /// Notes the objects that a `removed` block names, also under a name from another branch.
+  void accept_removed() {
+    const std::vector<Move> moves = saved_moves();
+    for (const auto& [start, name] : ancestry_.previous()) {
+      for (const Address& address : reachable_from(start, moves)) {
+        if (version_.program.has_removed_line(Status::removed, address))
+          version_.accepted.insert(name);
+        if (version_.program.has_removed_line(Status::released, address))
+          version_.released.insert(name);
+      }
+    }
   }
 
   /// Checks that the saved version makes each accepted move, and no rejected move.

@@ -111,6 +111,15 @@ BOOST_AUTO_TEST_CASE(a_deleted_generated_file_hides_no_dropped_key) {
   settle(keyed({"a", "c"}), {"prod:t_user.u: "});
 }
 
+BOOST_AUTO_TEST_CASE(a_deleted_generated_file_hides_no_dropped_move) {
+  const Root root = Root("prod").add(Resource("t_db", "db"));
+  const Project with_move = Project().add(Root(root).add(Moved("t_db.old", "t_db.db")));
+  save(with_move);
+  std::filesystem::remove(top.path() / "prod/main.tf.json");
+  BOOST_TEST(with_move.save(top.path(), {.dry_run = true}).unaccepted.empty());
+  settle(Project().add(root), {"prod:main.tf.json: the file is missing"});
+}
+
 BOOST_AUTO_TEST_CASE(both_objects_count_if_git_keeps_one_name_twice) {
   const auto numbered = [](const Texts& owners) {
     Root root("prod");

@@ -102,6 +102,13 @@ inline void add_comparison(NextVersion& next, const Assembly& assembly, Unmanage
   leave_out_unchanged(change, succession, saved);
   MoveRecorder(assembly, saved, change, succession, options, next.history, next.findings).run();
   add_interruption(next, assembly, saved);
+  // The manifest has neither the arguments of a block, nor the program's own moves.
+  for (const std::string& path :
+       saved.merge() ? std::vector<std::string>() : saved.changed_but_missing())
+    next.findings.losses[folder_of(path)].push_back(
+        {path.substr(path.rfind('/') + 1),
+         "the file is missing and the program has changed it, so a loss may go unnoticed; restore "
+         "the file and save again, or read the plan"});
   std::set<std::string> roots = change.after().hand_written();
   for (const auto& [root, state] : change.after().roots())
     next.successors[succession.former_path_of(root)] = *roots.insert(root).first;

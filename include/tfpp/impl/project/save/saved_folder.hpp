@@ -99,6 +99,16 @@ class SavedFolder {
     }
     return *has_foreign_files_;
   }
+  /// Returns the deleted configuration files that this save writes with other contents.
+  [[nodiscard]] std::vector<std::string> changed_but_missing() const {
+    std::vector<std::string> out;
+    for (const auto& [path, fingerprints] : committed_.files) {
+      if (FileName(path).is_configuration() && !path.ends_with(moved_file) &&
+          next_.contains(path) && !committed_text(path) && !is_written_again(path, next_))
+        out.push_back(path);
+    }
+    return out;
+  }
   /// Returns whether a save of `next` changes any file but a `moved.tf.json`, or finishes a merge.
   /// @param earlier The result of `files(next)`.
   [[nodiscard]] bool is_changed_by(const FileContents& next, const FileContents& earlier) const {
