@@ -112,6 +112,9 @@ BOOST_AUTO_TEST_CASE(addresses_that_nothing_connects_are_refused_with_the_line) 
   std::filesystem::remove(git.out.path() / "r/moved_scopes.tf.json");
   BOOST_TEST(rejects([&] { return scoped("green", 1).save(git.out.path(), strict()); },
                      {"r:t_a.teal_a: a merged branch has it", "project.move_scope(\"teal\", "}));
+  ProjectOptions answered = strict();
+  answered.accepted_losses = {"r:moved_scopes.tf.json"};
+  static_cast<void>(scoped("green", 1).move_scope("teal", "green").save(git.out.path(), answered));
   git.expect_both_states_kept(scoped("green", 1).move_scope("teal", "green"));
 }
 

@@ -106,9 +106,8 @@ BOOST_AUTO_TEST_CASE(a_deleted_generated_file_hides_no_dropped_key) {
   };
   save(keyed({"a", "b"}));
   std::filesystem::remove(top.path() / "prod/main.tf.json");
-  save(keyed({"a", "b", "c"}));
-  std::filesystem::remove(top.path() / "prod/main.tf.json");
-  settle(keyed({"a", "c"}), {"prod:t_user.u: "});
+  BOOST_TEST(says(asked(keyed({"a", "c"}), {.accepted_losses = {"prod:main.tf.json"}}),
+                  {"prod:t_user.u: "}));
 }
 
 BOOST_AUTO_TEST_CASE(a_deleted_generated_file_hides_no_dropped_move) {
