@@ -22,12 +22,10 @@ option(TFPP_INSTALL "Generate install rules for tfpp" ${PROJECT_IS_TOP_LEVEL})
 file(GLOB_RECURSE tfpp_headers CONFIGURE_DEPENDS include/tfpp/*.hpp include/tfpp/*.ipp
   include/tfpp/*.def)
 
-# The build tree provides the same as an installation: the headers and C++23. The only flag is for MSVC,
-# whose default format has too few sections.
+# The build tree provides the same as an installation: the headers and C++23.
 add_library(tfpp_core INTERFACE)
 target_sources(tfpp_core INTERFACE FILE_SET HEADERS BASE_DIRS include FILES ${tfpp_headers})
 target_compile_features(tfpp_core INTERFACE cxx_std_23)
-target_compile_options(tfpp_core INTERFACE $<$<COMPILE_LANG_AND_ID:CXX,MSVC>:/bigobj>)
 set_target_properties(tfpp_core PROPERTIES EXPORT_NAME core VERIFY_INTERFACE_HEADER_SETS OFF)
 add_library(tfpp::core ALIAS tfpp_core)
 

@@ -68,9 +68,8 @@ install(CODE "set(digest_file \"${CMAKE_CURRENT_BINARY_DIR}/installed/sources.tx
 include(\"${digest_script}\")")
 install(FILES ${CMAKE_CURRENT_BINARY_DIR}/installed/sources.txt DESTINATION ${data_dir})
 
-# abi.txt lets find_package decide whether a project can link these archives. With Microsoft's runtime, an
-# archive would serve only the configuration that it was built for.
-if(PROJECT_IS_TOP_LEVEL AND NOT MSVC)
+# abi.txt lets find_package decide whether a project can link these archives.
+if(PROJECT_IS_TOP_LEVEL)
   include(cmake/tfppPrebuilt.cmake)
   tfpp_abi_of(tfpp_compiled_core abi)
   if(NOT layout=unknown IN_LIST abi)

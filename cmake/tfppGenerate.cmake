@@ -17,8 +17,6 @@ function(tfpp_add_generator_library)
     target_compile_options(tfpp_generator_code INTERFACE -Wa,-mbig-obj)
     # The programs start at wmain. Deeply nested input needs the stack that Linux gives.
     target_link_options(tfpp_generator_code INTERFACE -municode LINKER:--stack,8388608)
-  elseif(MSVC)
-    target_link_options(tfpp_generator_code INTERFACE /STACK:8388608)
   endif()
 endfunction()
 

@@ -24,9 +24,9 @@ target_compile_definitions(tfpp_test_support PUBLIC
   TFPP_TESTS="${CMAKE_CURRENT_SOURCE_DIR}")
 target_link_libraries(tfpp_test_support
   PUBLIC tfpp::compiled tfpp_found_functions tfpp_developer_warnings Boost::unit_test_framework)
-# Newer g++ blames each `BOOST_TEST(condition, a << b)` for a conversion inside Boost.Test. The option
+# g++ blames each `BOOST_TEST(condition, a << b)` for a conversion inside Boost.Test. The option
 # must follow the warnings, so it needs a target.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   add_library(tfpp_boost_test_options INTERFACE)
   target_compile_options(tfpp_boost_test_options INTERFACE -Wno-conversion)
   target_link_libraries(tfpp_test_support PUBLIC tfpp_boost_test_options)

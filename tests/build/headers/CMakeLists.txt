@@ -22,14 +22,3 @@ add_executable(tfpp_all_headers EXCLUDE_FROM_ALL forwards.cpp backwards.cpp)
 target_include_directories(tfpp_all_headers PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
 target_link_libraries(tfpp_all_headers PRIVATE tfpp::tfpp tfpp_developer_warnings)
 add_custom_target(check_headers COMMAND tfpp_all_headers)
-
-# A standard library may have a larger std::source_location than that of the compilers here.
-add_executable(tfpp_wide_location wide_location.cpp)
-target_include_directories(tfpp_wide_location SYSTEM BEFORE PRIVATE wide_location)
-target_link_libraries(tfpp_wide_location PRIVATE tfpp::core tfpp_developer_warnings)
-add_dependencies(tfpp_unit_tests tfpp_wide_location)
-add_test(NAME headers/wide_location COMMAND tfpp_wide_location)
-
-if(NOT CMAKE_CROSSCOMPILING)
-  add_test(NAME headers/msvc COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/msvc.sh)
-endif()

@@ -25,8 +25,7 @@ try() {
 
 try g++ -std=c++26 -fsyntax-only "$work/everything.cpp"
 try clang++-22 -std=c++26 -stdlib=libc++ -fno-rtti -fsyntax-only "$work/everything.cpp"
-# tests/build/windows/toolchain.cmake says why this warning is off.
-try clang++-22 --target=x86_64-w64-mingw32 -std=c++23 -Wno-deprecated-declarations -fno-rtti -fsyntax-only "$work/everything.cpp"
+try clang++-22 --config="$(scripts/setup/cross.sh windows)" -std=c++23 -fno-rtti -fsyntax-only "$work/everything.cpp"
 
 # The other standard library must give the same output.
 try clang++-22 -std=c++26 -stdlib=libc++ examples/loops.cpp -o "$work/loops"

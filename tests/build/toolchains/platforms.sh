@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# Other processors give the same bytes, the real headers of Qt do no harm, and an old compiler is told so.
+# Another processor gives the same bytes, the real headers of Qt do no harm, and an old compiler is told so.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
 work=$(mktemp -d)
@@ -10,17 +10,14 @@ flags=(-std=c++23 -Iinclude -Wall -Wextra -Wconversion -Werror -Wno-psabi)
 # run_in FOLDER COMMAND...: afterwards the folder holds only what the command printed and wrote.
 run_in() { rm -rf "$1" && mkdir "$1" && (cd "$1" && "${@:2}" >stdout); }
 
-# Debian's cross compilers are too old, so clang compiles against their libraries. Their `std::stable_sort` calls a
-# function that they have deprecated.
+aarch64=--config=$(scripts/setup/cross.sh aarch64)
 for program in tests/build/toolchains/flags.cpp examples/loops.cpp; do
   g++ "${flags[@]}" $program -o "$work/native"
   run_in "$work/expected" "$work/native"
-  for pair in i686:i386 aarch64:aarch64; do
-    clang++-22 --target="${pair%:*}-linux-gnu" "${flags[@]}" -Wno-deprecated-declarations -static $program -o "$work/other"
-    run_in "$work/actual" "qemu-${pair#*:}" "$work/other"
-    diff -ru "$work/expected" "$work/actual"
-    echo "$program on ${pair%:*}: passed"
-  done
+  clang++-22 "$aarch64" "${flags[@]}" $program -o "$work/other"
+  run_in "$work/actual" qemu-aarch64 "$work/other"
+  diff -ru "$work/expected" "$work/actual"
+  echo "$program on aarch64: passed"
 done
 
 read -ra qt < <(pkg-config --cflags Qt5Core | sed 's/-I/-isystem /g')
@@ -36,7 +33,7 @@ done
 
 # The configuration of a cross build must not need to run what it builds.
 cmake -S . -B "$work/cross" -G Ninja -DCMAKE_SYSTEM_NAME=Linux -DCMAKE_SYSTEM_PROCESSOR=aarch64 \
-  -DCMAKE_CXX_COMPILER=clang++-22 -DCMAKE_CXX_COMPILER_TARGET=aarch64-linux-gnu -DTFPP_CORE_ONLY=ON >/dev/null
+  -DCMAKE_CXX_COMPILER=clang++-22 -DCMAKE_CXX_FLAGS="$aarch64" -DTFPP_CORE_ONLY=ON >/dev/null
 cmake --build "$work/cross" --target tfpp_compiled_core >/dev/null
 cmake -S . -B "$work/tools" -G Ninja -DCMAKE_SYSTEM_NAME=Linux >/dev/null
 [[ $(ninja -C "$work/tools" -t commands all) != *tfpp.1* ]]

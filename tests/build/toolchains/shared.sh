@@ -20,12 +20,11 @@ grep -q '^10 of two values' "$work/shared-state"
 sed 's/^renamed$/refused/' "$work/shared-state" >"$work/own-state"
 
 if [[ ${1:-} == windows ]]; then
-  mingw=(clang++-22 --target=x86_64-w64-mingw32 -fuse-ld=lld -Qunused-arguments -pthread "${flags[@]}" "$separate" -O1
-    -Wno-deprecated-declarations) # tests/build/windows/toolchain.cmake says why
+  mingw=(clang++-22 --config="$(../../../../scripts/setup/cross.sh windows)" -pthread "${flags[@]}" "$separate" -O1)
   "${mingw[@]}" -c "$work/src.cpp" -o "$work/src.obj"
   printf 'EXPORTS\n' >"$work/parts.def"
   "${mingw[@]}" -c parts.cpp -o "$work/parts.obj"
-  x86_64-w64-mingw32-nm "$work/parts.obj" | awk '$2 == "T" && $3 ~ /^_ZN5parts/ { print $3 }' >>"$work/parts.def"
+  llvm-nm-22 "$work/parts.obj" | awk '$2 == "T" && $3 ~ /^_ZN5parts/ { print $3 }' >>"$work/parts.def"
   "${mingw[@]}" -shared "$work"/{parts.obj,src.obj,parts.def} -o "$work/parts.dll"
   "${mingw[@]}" main.cpp "$work/src.obj" "$work/parts.dll" -o "$work/app.exe"
   wine "$work/app.exe" | tr -d '\r' | diff -u "$work/own-state" -
