@@ -94,7 +94,7 @@ class CompileRatios {
     }
     std::vector<double> best;
     best.reserve(times.size());
-    for (const auto& each : times) best.push_back(*std::min_element(each.begin(), each.end()));
+    for (const auto& each : times) best.push_back(*std::ranges::min_element(each));
     return best;
   }
 

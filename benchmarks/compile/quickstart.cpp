@@ -4,7 +4,7 @@
 using namespace tfpp;
 
 int main() {
-  const auto env = Variable("env").type(types::string).default_value("dev");
+  const auto env = Variable("env").type(types::string).default_("dev");
   const auto web =
       Resource("aws_instance", "web")
           .comment("Runs the scheduled backup tasks.")

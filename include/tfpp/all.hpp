@@ -18,6 +18,7 @@
 #include <tfpp/example_values.hpp>
 #include <tfpp/expr.hpp>
 #include <tfpp/fill.hpp>
+#include <tfpp/format.hpp>
 #include <tfpp/grammar.hpp>
 #include <tfpp/identifiers.hpp>
 #include <tfpp/implied_providers.hpp>

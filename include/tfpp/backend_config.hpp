@@ -23,7 +23,7 @@ namespace tfpp {
 ///
 /// @see InitOptions::backend_config_files
 /// @see https://developer.hashicorp.com/terraform/language/backend#partial-configuration
-class BackendConfig : public detail::ValuesFile<BackendConfig, FileKind::backend> {
+class BackendConfig : public detail::ValuesFile<FileKind::backend> {
  public:
   BackendConfig(std::initializer_list<LiteralMember> values = {}) : ValuesFile(values) {}
 

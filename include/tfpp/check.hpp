@@ -12,6 +12,7 @@
 
 #include <tfpp/api/check/module_files.hpp>
 #include <tfpp/api/check/options.hpp>
+#include <tfpp/format.hpp>
 #include <tfpp/load_directory.hpp>
 
 /// Finds mistakes in a document, a loaded file or a module without running Terraform.

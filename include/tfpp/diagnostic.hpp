@@ -61,9 +61,10 @@ struct Diagnostic {
   std::string detail{};
   /// The address of the affected block, such as `aws_instance.web`; empty if there is no block.
   std::string address{};
-  /// The path within the block, such as `tags.Name`; empty for the whole block or if unknown.
+  /// The path within the block, such as `tags.Name`; empty for the whole block or if unknown. In an
+  /// `Error` about settings or the values of a template, it is the path of the wrong value.
   std::string path{};
-  SourceRange range = SourceRange();  // With braces, g++ 12 gives false warnings at -O3.
+  SourceRange range{};
   /// The C++ line of the `set` call for the argument, or else the line that built the innermost
   /// enclosing block, if this program built it. The column is 0.
   std::optional<SourceRange> built_at{};
@@ -201,7 +202,18 @@ class Diagnostics {
   std::vector<Diagnostic> notes_;
 };
 
+template <detail::Included>
+const Diagnostics& Error::diagnostics() const noexcept {
+  static const Diagnostics none;
+  return diagnostics_.empty() ? none : *diagnostics_.get<Diagnostics>();
+}
+
 namespace detail {
+
+struct DiagnosticHeader {};
+
+/// Throws an `Error` that carries `diagnostics`.
+[[noreturn]] void fail_with(const std::string& message, const Diagnostics& diagnostics);
 
 /// Converts a finding to a diagnostic. The caller fills in the location.
 Diagnostic to_diagnostic(const Finding& finding);

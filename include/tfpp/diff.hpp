@@ -10,6 +10,7 @@
 #include <tfpp/api/expr/compare.hpp>
 #include <tfpp/api/syntax/address.hpp>
 #include <tfpp/compare.hpp>
+#include <tfpp/format.hpp>
 #include <tfpp/impl/language/grammar/built_ins.hpp>
 #include <tfpp/type.hpp>
 

@@ -70,9 +70,9 @@ void for_each_part(const Part& part, const Add& add) {
   } else if constexpr (VariantLike<Part>) {
     visit([&add](const auto& held) { for_each_part<InRange>(held, add); }, part);
   } else if constexpr (!InRange && Range<Part> && !std::derived_from<Part, BodyStore>) {
-    for (const auto& element : part) for_each_part<true>(element, add);
+    for (const auto& element : to_iterate(part)) for_each_part<true>(element, add);
   } else {
-    static_assert(AnyBlock<Part>,
+    static_assert(is_value<Part>,
                   "expected a block, such as a Resource, or a range of blocks, or a Document; use "
                   "*loaded for a loaded file, and .block(type, body) to add a Body to a block");
   }
@@ -112,11 +112,11 @@ class Document : public detail::Printable, private detail::Watched {
   /// @throws Error if a block is not allowed in this kind of file or conflicts with an existing
   ///   block. For a conflict, the message names the C++ lines or files of both. Earlier arguments
   ///   of the call remain added.
-  template <detail::GivenBlock... Blocks>
+  template <class Self, detail::GivenBlock... Blocks>
     requires(sizeof...(Blocks) > 0)
-  Document& add(Blocks&&... blocks) & TFPP_LIFETIMEBOUND {
-    ((add_block(blocks), detail::mark_added(blocks, {})), ...);
-    return *this;
+  Self add(this Self&& me, Blocks&&... blocks) {
+    ((detail::changeable<Document>(me).add_block(blocks), detail::mark_added(blocks, {})), ...);
+    return me;
   }
 
   /// Adds copies of `parts`: documents, blocks, optionals and variants of them, and ranges of all
@@ -129,12 +129,13 @@ class Document : public detail::Printable, private detail::Watched {
   ///
   /// @throws Error like the overload above, or if a document is another kind of file. A document is
   ///   added completely or not at all.
-  template <class... Parts>
+  template <class Self, class... Parts>
     requires(!(detail::GivenBlock<Parts> && ...))
-  Document& add(Parts&&... parts) & TFPP_LIFETIMEBOUND {
-    const auto add_one = [this](const auto& part) { this->add_part(part); };
-    ((detail::for_each_part(parts, add_one), detail::mark_added(parts, {this})), ...);
-    return *this;
+  Self add(this Self&& me, Parts&&... parts) {
+    Document& document = detail::changeable<Document>(me);
+    const auto add_one = [&document](const auto& part) { document.add_part(part); };
+    ((detail::for_each_part(parts, add_one), detail::mark_added(parts, {&document})), ...);
+    return me;
   }
 
   /// Adds a comment at the top of the file.
@@ -142,14 +143,22 @@ class Document : public detail::Printable, private detail::Watched {
   ///     doc.comment("Do not edit.")  // {"//": "Do not edit."}
   ///
   /// @throws Error if `text` is not valid UTF-8.
-  Document& comment(std::string_view text) & TFPP_LIFETIMEBOUND;
+  template <class Self>
+  Self comment(this Self&& me, std::string_view text) {
+    detail::changeable<Document>(me).changed_header().comment(text);
+    return me;
+  }
 
   /// Adds a comment that holds data instead of text, as some generators write for other tools.
   ///
   ///     doc.comment_value({{"stack", "web"}})  // "//": {"stack": "web"}
   ///
   /// @throws Error for any value that `Literal` rejects.
-  Document& comment_value(const LiteralView& value) & TFPP_LIFETIMEBOUND;
+  template <class Self>
+  Self comment_value(this Self&& me, const LiteralView& value) {
+    detail::changeable<Document>(me).changed_header().comment_value(value);
+    return me;
+  }
 
   /// Adds a comment that stands alone after the blocks so far. JSON has a comment between two
   /// blocks in the `"//"` of the second.
@@ -157,7 +166,11 @@ class Document : public detail::Printable, private detail::Watched {
   ///     doc.add(network).comment_here("--- Servers ---").add(web);
   ///
   /// @throws Error if `text` is not valid UTF-8.
-  Document& comment_here(std::string_view text) & TFPP_LIFETIMEBOUND;
+  template <class Self>
+  Self comment_here(this Self&& me, std::string_view text) {
+    detail::changeable<Document>(me).add_comment(text);
+    return me;
+  }
 
   /// Returns the kind of file, such as `FileKind::configuration` or `FileKind::test`.
   [[nodiscard]] FileKind kind() const noexcept { return kind_; }
@@ -214,23 +227,23 @@ class Document : public detail::Printable, private detail::Watched {
   /// @name Editing
   /// These functions require <tfpp/edit.hpp> and are documented there.
   /// @{
-  template <class B, class F, detail::Included = detail::EditHeader>
-  Document& edit(std::string_view address, F&& edit) & TFPP_LIFETIMEBOUND;
+  template <class B, class Self, class F, detail::Included = detail::EditHeader>
+  Self edit(this Self&& me, std::string_view address, F&& edit);
   template <class B, class F, detail::Included = detail::EditHeader>
   std::size_t for_each(std::string_view pattern, F&& edit);
-  template <detail::Included = detail::EditHeader>
-  Document& erase(std::string_view address) & TFPP_LIFETIMEBOUND;
+  template <class Self, detail::Included = detail::EditHeader>
+  Self erase(this Self&& me, std::string_view address);
   template <class Condition, detail::Included = detail::EditHeader>
   std::size_t erase_if(Condition&& condition);
-  template <detail::Included = detail::EditHeader>
-  Document& erase_comments(std::string_view start = {}) & TFPP_LIFETIMEBOUND;
-  template <detail::Included = detail::EditHeader>
-  Document& rename(std::string_view from, std::string_view to,
-                   const RenameOptions& options) & TFPP_LIFETIMEBOUND;
-  template <detail::Included = detail::EditHeader>
-  Document& rename(std::string_view from, std::string_view to) & TFPP_LIFETIMEBOUND;
-  template <detail::AnyBlock B, detail::Included = detail::EditHeader>
-  Document& add_or_replace(const B& block) & TFPP_LIFETIMEBOUND;
+  template <class Self, detail::Included = detail::EditHeader>
+  Self erase_comments(this Self&& me, std::string_view start = {});
+  template <class Self, detail::Included = detail::EditHeader>
+  Self rename(this Self&& me, std::string_view from, std::string_view to,
+              const RenameOptions& options);
+  template <class Self, detail::Included = detail::EditHeader>
+  Self rename(this Self&& me, std::string_view from, std::string_view to);
+  template <class Self, detail::GivenBlock B, detail::Included = detail::EditHeader>
+  Self add_or_replace(this Self&& me, B&& block);
   /// @}
 
   /// Returns whether two documents mean the same to Terraform and have the same comments. Requires
@@ -241,70 +254,10 @@ class Document : public detail::Printable, private detail::Watched {
   }
 
   /// @cond
-  // Generated by scripts/generate/twins.py from the setters above. Do not edit.
-  // clang-format off
-  template <detail::GivenBlock... Blocks> requires(sizeof...(Blocks) > 0)
-  TFPP_BY_VALUE Document add(Blocks&&... blocks) &&
-    { return static_cast<Document&&>(this->add(static_cast<Blocks&&>(blocks)...)); }
-  template <class... Parts> requires(!(detail::GivenBlock<Parts> && ...))
-  TFPP_BY_VALUE Document add(Parts&&... parts) &&
-    { return static_cast<Document&&>(this->add(static_cast<Parts&&>(parts)...)); }
-  TFPP_USAGE("expected add(blocks...) or add(parts...), on an object that is not const")
-  Document& add(...) const TFPP_REFUSED;
-  TFPP_BY_VALUE Document comment(std::string_view text) &&
-    { return static_cast<Document&&>(this->comment(text)); }
-  TFPP_USAGE("expected comment(string_view text), on an object that is not const")
-  Document& comment(...) const TFPP_REFUSED;
-  TFPP_BY_VALUE Document comment_value(const LiteralView& value) &&
-    { return static_cast<Document&&>(this->comment_value(value)); }
-  TFPP_USAGE("expected comment_value(LiteralView value), on an object that is not const")
-  Document& comment_value(...) const TFPP_REFUSED;
-  TFPP_BY_VALUE Document comment_here(std::string_view text) &&
-    { return static_cast<Document&&>(this->comment_here(text)); }
-  TFPP_USAGE("expected comment_here(string_view text), on an object that is not const")
-  Document& comment_here(...) const TFPP_REFUSED;
-  template <class B, class F, detail::Included Header = detail::EditHeader>
-  TFPP_BY_VALUE Document edit(std::string_view address, F&& edit) &&
-    { return static_cast<Document&&>(this->template edit<B, F, Header>(address,
-      static_cast<F&&>(edit))); }
-  TFPP_USAGE("expected edit<Resource>(address, function), with the class of the block, on an "
-             "object that is not const")
-  Document& edit(...) const TFPP_REFUSED;
-  template <detail::Included Header = detail::EditHeader>
-  TFPP_BY_VALUE Document erase(std::string_view address) &&
-    { return static_cast<Document&&>(this->template erase<Header>(address)); }
-  TFPP_USAGE("expected erase(string_view address), on an object that is not const")
-  Document& erase(...) const TFPP_REFUSED;
-  template <detail::Included Header = detail::EditHeader>
-  TFPP_BY_VALUE Document erase_comments(std::string_view start = {}) &&
-    { return static_cast<Document&&>(this->template erase_comments<Header>(start)); }
-  TFPP_USAGE("expected erase_comments(string_view start), on an object that is not const")
-  Document& erase_comments(...) const TFPP_REFUSED;
-  template <detail::Included Header = detail::EditHeader>
-  TFPP_BY_VALUE Document rename(std::string_view from, std::string_view to, const RenameOptions&
-      options) &&
-    { return static_cast<Document&&>(this->template rename<Header>(from, to, options)); }
-  template <detail::Included Header = detail::EditHeader>
-  TFPP_BY_VALUE Document rename(std::string_view from, std::string_view to) &&
-    { return static_cast<Document&&>(this->template rename<Header>(from, to)); }
-  TFPP_USAGE("expected rename(string_view from, string_view to, RenameOptions options) or "
-             "rename(string_view from, string_view to), on an object that is not const")
-  Document& rename(...) const TFPP_REFUSED;
-  template <detail::AnyBlock B, detail::Included Header = detail::EditHeader>
-  TFPP_BY_VALUE Document add_or_replace(const B& block) &&
-    { return static_cast<Document&&>(this->template add_or_replace<B, Header>(block)); }
-  template <detail::Markable B, detail::Included Header = detail::EditHeader>
-      requires(detail::AnyBlock<B>)
-  Document& add_or_replace(B& block) &
-    { return detail::with_marked(this->template add_or_replace<B, Header>(static_cast<const
-      B&>(block)), block, "add_or_replace"); }
-  template <detail::Markable B, detail::Included Header = detail::EditHeader>
-      requires(detail::AnyBlock<B>)
-  TFPP_BY_VALUE Document add_or_replace(B& block) &&
-    { return static_cast<Document&&>(this->template add_or_replace<B, Header>(block)); }
-  TFPP_USAGE("expected add_or_replace(block), on an object that is not const")
-  Document& add_or_replace(...) const TFPP_REFUSED;
-  // clang-format on
+  TFPP_USAGE("expected add(parts...) with blocks, ranges of blocks or documents")
+  void add(...) const TFPP_REFUSED;
+  TFPP_USAGE("expected add_or_replace(block)")
+  void add_or_replace(...) const TFPP_REFUSED;
   /// @endcond
 
  protected:
@@ -316,6 +269,7 @@ class Document : public detail::Printable, private detail::Watched {
 
  private:
   friend struct detail::DocumentAccess;
+  void add_comment(std::string_view text);
 
   friend void note_added(Document& document, const detail::Addition& /*addition*/) noexcept {
     document.alive_.note_added();
@@ -327,6 +281,10 @@ class Document : public detail::Printable, private detail::Watched {
       fail_change();
   }
   [[noreturn]] void fail_change() const;
+  detail::BodyStore& changed_header() {
+    check_changeable();
+    return header_;
+  }
 
   /// Returns `*this`, unless it has been destroyed; see `Alive`.
   TFPP_ACCESSOR Document& checked() {
@@ -377,6 +335,7 @@ struct DocumentAccess {
   static const BlockTree& tree(const Document& document) { return document.checked().tree_; }
   static BlockTree& tree(Document& document) { return document.checked().tree_; }
   static Declarations& declarations(Document& document) { return document.checked().declarations_; }
+  static BodyStore& changed_header(Document& document) { return document.changed_header(); }
   /// Returns the file-level comments and values.
   static BodyStore& header(Document& document) { return document.checked().header_; }
   static Source& source(Document& document) { return document.checked().source_; }

@@ -101,10 +101,10 @@ bool replace_namesake(Document& document, const BodyStore& block);
 ///   labels, or if the result conflicts with another block. Also if `edit` changes the block both
 ///   through its parameter and through the document, or renames something that the parameter then
 ///   still refers to. Exceptions from `edit` propagate.
-template <class B, class F, detail::Included>
-Document& Document::edit(std::string_view address, F&& edit) & TFPP_LIFETIMEBOUND {
-  detail::edit_at(*this, address, detail::TypedEdit<B, F>{edit});
-  return *this;
+template <class B, class Self, class F, detail::Included>
+Self Document::edit(this Self&& me, std::string_view address, F&& edit) {
+  detail::edit_at(detail::changeable<Document>(me), address, detail::TypedEdit<B, F>{edit});
+  return me;
 }
 
 /// Calls `edit(B&)` for each block of the class `B` that matches `pattern`, and returns their
@@ -134,10 +134,10 @@ std::size_t Document::for_each(std::string_view pattern, F&& edit) {
 ///     doc.erase("local.x");  // removes only x, and its block if that becomes empty
 ///
 /// @throws Error if there is no such block.
-template <detail::Included>
-Document& Document::erase(std::string_view address) & TFPP_LIFETIMEBOUND {
-  detail::erase_at(*this, address);
-  return *this;
+template <class Self, detail::Included>
+Self Document::erase(this Self&& me, std::string_view address) {
+  detail::erase_at(detail::changeable<Document>(me), address);
+  return me;
 }
 
 /// Removes the blocks for which `condition(BlockView)` is true and returns their number. Takes
@@ -173,15 +173,16 @@ std::size_t Document::erase_if(Condition&& condition) {
 ///   requires `.moved`
 /// @throws Error if `from` does not exist or is a default provider configuration, if `to` is taken
 ///   or invalid, or if the addresses differ in more than the last name.
-template <detail::Included>
-Document& Document::rename(std::string_view from, std::string_view to,
-                           const RenameOptions& options) & TFPP_LIFETIMEBOUND {
-  detail::rename_in(*this, from, to, options);
-  return *this;
+template <class Self, detail::Included>
+Self Document::rename(this Self&& me, std::string_view from, std::string_view to,
+                      const RenameOptions& options) {
+  detail::rename_in(detail::changeable<Document>(me), from, to, options);
+  return me;
 }
-template <detail::Included>
-Document& Document::rename(std::string_view from, std::string_view to) & TFPP_LIFETIMEBOUND {
-  return rename(from, to, {});
+template <class Self, detail::Included>
+Self Document::rename(this Self&& me, std::string_view from, std::string_view to) {
+  detail::changeable<Document>(me).rename(from, to, {});
+  return me;
 }
 
 /// Replaces the block that has the same address, or adds `block` if there is no such block.
@@ -190,9 +191,12 @@ Document& Document::rename(std::string_view from, std::string_view to) & TFPP_LI
 ///     doc.add_or_replace(Variable("env").description("The stage to deploy."));
 ///
 /// @throws Error under the same conditions as `add`, except for a duplicate address.
-template <detail::AnyBlock B, detail::Included>
-Document& Document::add_or_replace(const B& block) & TFPP_LIFETIMEBOUND {
-  return detail::replace_namesake(*this, block) ? *this : add(block);
+template <class Self, detail::GivenBlock B, detail::Included>
+Self Document::add_or_replace(this Self&& me, B&& block) {
+  Document& document = detail::changeable<Document>(me);
+  if (!detail::replace_namesake(document, block)) document.add(std::as_const(block));
+  detail::mark_given(std::forward<B>(block), {});
+  return me;
 }
 
 /// Moves the block or local value at `address` to the end of another document. A local value that

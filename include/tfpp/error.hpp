@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#if !defined(__cpp_exceptions) && !defined(_CPPUNWIND)
+#ifndef __cpp_exceptions
 #error "tfpp reports errors with exceptions; compile without -fno-exceptions"
 #endif
 
 #include <tfpp/impl/base/compiler.hpp>
+#include <tfpp/impl/base/included.hpp>
+#include <tfpp/impl/base/opaque.hpp>
 #include <tfpp/impl/base/printable.hpp>
 
 #include <cstddef>
@@ -19,6 +21,8 @@
 /// The exception that reports misuse of the API.
 namespace tfpp {
 
+class Diagnostics;
+
 /// The exception that tfpp throws for invalid input, such as a bad name, invalid UTF-8 or a
 /// duplicate block. Where possible, the message names the block, the C++ line that created it, the
 /// argument, and a fix.
@@ -31,6 +35,18 @@ class TFPP_VISIBLE Error : public std::runtime_error {
   /// Creates an error whose `what()` is safe to print: control characters other than line breaks
   /// and tabs are escaped, as in `\u001b`, and so is invalid UTF-8.
   TFPP_COLD explicit Error(const std::string& message);
+  /// @private `diagnostics` holds a `Diagnostics`; see `detail::fail_with`.
+  Error(const std::string& message, detail::Opaque diagnostics);
+
+  /// Returns the problems one by one, if the error is from loading, reading settings, filling or
+  /// rendering. The list is empty otherwise. Requires <tfpp/diagnostic.hpp>.
+  ///
+  ///     for (const Diagnostic& each : error.diagnostics()) reply(each.path, each.detail);
+  template <detail::Included = detail::DiagnosticHeader>
+  [[nodiscard]] const Diagnostics& diagnostics() const noexcept;
+
+ private:
+  detail::Opaque diagnostics_{};
 };
 
 namespace detail {

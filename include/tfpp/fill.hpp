@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/diagnostic.hpp>
 #include <tfpp/document.hpp>
+#include <tfpp/format.hpp>
 
 /// Renders a template: a Terraform file whose variables are the placeholders, and whose own
 /// conditions and loops are the logic.
@@ -23,7 +25,8 @@ namespace tfpp {
 ///   skipped, and so is a YAML key that only holds an anchor.
 /// @throws Error for a missing value, a reference to a name that `model` declares too, an
 ///   expression or condition that certainly fails, and wherever `fill_variables` throws. No message
-///   shows a secret.
+///   shows a secret. Its `diagnostics` name the variables whose values are wrong, and every failed
+///   validation. If there are none, they have the rule `invalid-template`.
 [[nodiscard]] Document render_template(const Document& model, const ValueView& values);
 
 /// Replaces variables everywhere in `document`, and removes their declarations. Unlike
@@ -40,7 +43,7 @@ namespace tfpp {
 ///   literal for a sensitive or ephemeral variable, or a reference that a loop would capture. Also
 ///   if a variable is used where it cannot be replaced, as in `ignore_changes = [var.p]`, or
 ///   if a C++ string in `document` or `values` has a reference; see `as_is`. The document is then
-///   unchanged.
+///   unchanged, and the error has `diagnostics` as for `render_template`.
 void fill_variables(Document& document, const ValueView& values);
 
 }  // namespace tfpp

@@ -3,10 +3,12 @@
 
 // Loads a file in JSON or native syntax into a `Document`.
 
+#include <tfpp/api/diagnostic/load_result.hpp>
 #include <tfpp/api/load/loaded_value.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/file_kind.hpp>
+#include <tfpp/format.hpp>
 #include <tfpp/save.hpp>
 #include <tfpp/write_options.hpp>
 
@@ -17,9 +19,6 @@
 /// Reads a file or a string, in JSON or native syntax, into a document. Mistakes in the text are
 /// returned as diagnostics.
 namespace tfpp {
-namespace detail {
-struct LoadedAccess;
-}  // namespace detail
 
 /// Options for `load`, `load_file` and `load_directory`.
 ///
@@ -49,48 +48,14 @@ struct LoadOptions {
 ///     if (!loaded) { std::cerr << loaded.diagnostics(); return 1; }
 ///     loaded->save("main.tf.json");
 ///
-/// After an error, `value()`, `*` and `->` throw. Only `partial()` returns what was read.
-class Loaded {
+/// After an error, only `partial()` returns what was read. For a missing file, that is an empty
+/// document, which you can fill and save. If the loader had to drop text, as after a syntax error,
+/// the document is incomplete. So is any document that it is copied, added or merged into. `save`
+/// then throws, and `verify`, `check` and the predicates fail.
+class Loaded : public LoadResult<Document> {
  public:
   /// Combines a `document` with the `diagnostics` from loading it.
   Loaded(Document document, Diagnostics diagnostics);
-
-  /// Returns true if there are no errors. There may still be warnings.
-  [[nodiscard]] explicit operator bool() const noexcept { return !diagnostics_.has_errors(); }
-  /// Returns the errors and warnings in source order.
-  [[nodiscard]] const Diagnostics& diagnostics() const& noexcept TFPP_LIFETIMEBOUND {
-    return diagnostics_;
-  }
-  [[nodiscard]] Diagnostics diagnostics() && noexcept { return std::move(diagnostics_); }
-
-  /// Returns the document if there are no errors.
-  ///
-  ///     Document doc = load_file("main.tf").value();
-  ///
-  /// @throws Error with the text of the diagnostics otherwise, also if the file is missing.
-  Document& value() & TFPP_LIFETIMEBOUND;
-  const Document& value() const& TFPP_LIFETIMEBOUND;
-  Document value() && { return std::move(value()); }
-
-  /// Returns `value()`.
-  [[nodiscard]] Document& operator*() & TFPP_LIFETIMEBOUND { return value(); }
-  [[nodiscard]] const Document& operator*() const& TFPP_LIFETIMEBOUND { return value(); }
-  [[nodiscard]] Document operator*() && { return std::move(value()); }
-  /// Accesses `value()`.
-  [[nodiscard]] Document* operator->() TFPP_LIFETIMEBOUND { return &value(); }
-  [[nodiscard]] const Document* operator->() const TFPP_LIFETIMEBOUND { return &value(); }
-
-  /// Returns as much of the document as could be read, also after an error. A missing file gives an
-  /// empty document, which you can fill and save.
-  ///
-  ///     Document doc = load_file("main.tf").partial();
-  ///
-  /// If the loader had to drop text, as after a syntax error, the document is incomplete. So is any
-  /// document that it is copied, added or merged into. `save` then throws, and `verify`, `check`
-  /// and the predicates fail.
-  [[nodiscard]] Document& partial() & noexcept TFPP_LIFETIMEBOUND { return document_; }
-  [[nodiscard]] const Document& partial() const& noexcept TFPP_LIFETIMEBOUND { return document_; }
-  [[nodiscard]] Document partial() && noexcept { return std::move(document_); }
 
   /// Converts the loaded text with `options`, as `LoadedValue::as` does. The text is read as data,
   /// so neither `diagnostics()` nor edits of the document affect the result.
@@ -100,22 +65,12 @@ class Loaded {
   /// @throws Error if the file could not be read or does not fit `T`.
   template <class T, detail::Included = detail::StructsHeader>
   [[nodiscard]] T as(const StructOptions& options = {}) const {
-    return detail::read_data_as<T>(&detail::loaded_source(document_, diagnostics_), 1, options);
-  }
-
-  /// Prints the diagnostics, or `no diagnostics`.
-  template <detail::TextStream Stream>
-  friend Stream& operator<<(Stream& stream, const Loaded& loaded) {
-    return detail::write_text(
-        stream, loaded.diagnostics_.empty() ? "no diagnostics" : loaded.diagnostics_.text());
+    return detail::read_data_as<T>(&detail::loaded_source(partial(), diagnostics()), 1, options);
   }
 
  private:
   friend struct detail::LoadedAccess;
-  explicit Loaded(FileKind kind) : document_(detail::DocumentAccess::make(kind)) {}
-
-  Document document_;
-  Diagnostics diagnostics_;
+  explicit Loaded(FileKind kind) : LoadResult(detail::DocumentAccess::make(kind), {}) {}
 };
 
 namespace detail {

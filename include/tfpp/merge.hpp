@@ -4,6 +4,7 @@
 #include <tfpp/access.hpp>
 #include <tfpp/api/edit/override.hpp>
 #include <tfpp/compare.hpp>
+#include <tfpp/format.hpp>
 
 #include <source_location>
 #include <string>

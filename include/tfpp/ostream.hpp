@@ -51,7 +51,7 @@ template <std::same_as<Type> T>
 struct Printing<T> {
   template <class Stream>
   static void print(Stream& stream, const Type& type) {
-    stream << type.text();
+    write_text(stream, type.text());
   }
 };
 
@@ -59,7 +59,7 @@ template <std::derived_from<Document> T>
 struct Printing<T> {
   template <class Stream>
   static void print(Stream& stream, const Document& document) {
-    stream << json_to_print(document);
+    write_text(stream, json_to_print(document));
   }
 };
 

@@ -20,3 +20,4 @@
 #include <tfpp/api/plan/mocks.hpp>
 #include <tfpp/api/plan/offline.hpp>
 #include <tfpp/api/predicates/plans.hpp>
+#include <tfpp/format.hpp>

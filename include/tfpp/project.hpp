@@ -15,6 +15,7 @@
 
 #include <tfpp/api/predicates/projects.hpp>
 #include <tfpp/api/project/project.hpp>
+#include <tfpp/format.hpp>
 #include <tfpp/identifiers.hpp>
 #include <tfpp/plan.hpp>
 

@@ -16,6 +16,7 @@
 #include <tfpp/api/predicates/moves.hpp>
 #include <tfpp/api/refactor/suggestions.hpp>
 #include <tfpp/api/testing/subject.hpp>
+#include <tfpp/format.hpp>
 #include <tfpp/load_directory.hpp>
 
 #include <optional>

@@ -10,9 +10,11 @@
 #pragma once
 
 #include <tfpp/api/base/path_text.hpp>
+#include <tfpp/api/diagnostic/load_result.hpp>
 #include <tfpp/api/schema/schemas.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/document.hpp>
+#include <tfpp/format.hpp>
 #include <tfpp/impl/files/schema/built_in.hpp>
 #include <tfpp/impl/language/grammar/built_ins.hpp>
 
@@ -29,50 +31,13 @@ namespace tfpp {
 ///     const LoadedSchemas schemas = load_schemas("schemas.json");
 ///     if (!schemas) { std::cerr << schemas.diagnostics(); return 1; }
 ///     std::cerr << check(doc, {.schemas = &*schemas});
-class LoadedSchemas {
+///
+/// Each file that is unreadable or invalid has one error, and `partial()` has the other files.
+class LoadedSchemas : public LoadResult<const Schemas> {
  public:
   /// Combines `schemas` with the `diagnostics` from loading them.
-  LoadedSchemas(Schemas schemas, Diagnostics diagnostics);
-
-  /// Returns true if there are no errors.
-  [[nodiscard]] explicit operator bool() const noexcept { return !diagnostics_.has_errors(); }
-
-  /// Returns one error for each file that is unreadable or invalid.
-  [[nodiscard]] const Diagnostics& diagnostics() const& noexcept TFPP_LIFETIMEBOUND {
-    return diagnostics_;
-  }
-  [[nodiscard]] Diagnostics diagnostics() && noexcept { return std::move(diagnostics_); }
-
-  /// Returns the schemas.
-  /// @throws Error with the text of the diagnostics if there are errors.
-  [[nodiscard]] const Schemas& value() const& TFPP_LIFETIMEBOUND {
-    detail::reject_errors(diagnostics_);
-    return schemas_;
-  }
-  [[nodiscard]] Schemas value() && {
-    detail::reject_errors(diagnostics_);
-    return std::move(schemas_);
-  }
-  /// Returns `value()`.
-  [[nodiscard]] const Schemas& operator*() const& TFPP_LIFETIMEBOUND { return value(); }
-  [[nodiscard]] Schemas operator*() && { return std::move(*this).value(); }
-  /// Accesses `value()`.
-  [[nodiscard]] const Schemas* operator->() const TFPP_LIFETIMEBOUND { return &value(); }
-
-  /// Returns the schemas of the valid files, also if another file has an error.
-  [[nodiscard]] const Schemas& partial() const& noexcept TFPP_LIFETIMEBOUND { return schemas_; }
-  [[nodiscard]] Schemas partial() && noexcept { return std::move(schemas_); }
-
-  /// Prints the diagnostics, or `no diagnostics`.
-  template <detail::TextStream Stream>
-  friend Stream& operator<<(Stream& stream, const LoadedSchemas& loaded) {
-    return detail::write_text(
-        stream, loaded.diagnostics_.empty() ? "no diagnostics" : loaded.diagnostics_.text());
-  }
-
- private:
-  Schemas schemas_;
-  Diagnostics diagnostics_;
+  LoadedSchemas(Schemas schemas, Diagnostics diagnostics)
+      : LoadResult(std::move(schemas), std::move(diagnostics)) {}
 };
 
 /// The suffix of packed files. On its own, it names the file that `WorkingDirectory::schemas` keeps

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <tfpp/api/schema/change.hpp>
+#include <tfpp/format.hpp>
 #include <tfpp/schema.hpp>
 
 #include <cstddef>

@@ -25,9 +25,6 @@
 #include <tfpp/impl/base/text/identifiers.ipp>
 #include <tfpp/impl/document/blocks/block.ipp>
 #include <tfpp/impl/document/blocks/changes.ipp>
-#include <tfpp/impl/document/blocks/check.ipp>
-#include <tfpp/impl/document/blocks/encryption.ipp>
-#include <tfpp/impl/document/blocks/language.ipp>
 #include <tfpp/impl/document/blocks/lifecycle.ipp>
 #include <tfpp/impl/document/blocks/meta_arguments.ipp>
 #include <tfpp/impl/document/blocks/mock_provider.ipp>

@@ -27,5 +27,6 @@
 #include <tfpp/api/terraform/project.hpp>
 #include <tfpp/api/terraform/results.hpp>
 #include <tfpp/api/terraform/working_directory.hpp>
+#include <tfpp/format.hpp>
 #include <tfpp/project.hpp>
 #include <tfpp/temporary_directory.hpp>

@@ -29,5 +29,6 @@
 #include <tfpp/api/testing/round_trip.hpp>
 #include <tfpp/check.hpp>
 #include <tfpp/diff.hpp>
+#include <tfpp/format.hpp>
 #include <tfpp/load_directory.hpp>
 #include <tfpp/ostream.hpp>

@@ -19,7 +19,7 @@ namespace tfpp {
 /// not compile. This is a `Document` of kind `FileKind::variables` and has no blocks.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/values/variables
-class VariableValues : public detail::ValuesFile<VariableValues, FileKind::variables> {
+class VariableValues : public detail::ValuesFile<FileKind::variables> {
  public:
   VariableValues(std::initializer_list<LiteralMember> values = {}) : ValuesFile(values) {}
 

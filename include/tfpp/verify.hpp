@@ -4,6 +4,7 @@
 // Verifies that a document survives being written and loaded again.
 
 #include <tfpp/diff.hpp>
+#include <tfpp/format.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/write.hpp>
 

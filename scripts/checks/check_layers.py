@@ -38,7 +38,7 @@ RAW_ACCESS = re.compile(
     r"|(?:set_)?next_of_block|first_byte|bytes_at)\(|\.bytes\(\)"
     r"|\b(?:NodeBytes|BlockHead|(?:Value|Boolean|Expression|Name|Argument|Block|Comment)Flag)\b|\bNode\{Tag\b")
 EXTENSION = re.compile(
-    r"\b(?:gnu|clang|msvc)::|#\s*pragma (?!once)|\b_Pragma\b|\b_MSC_VER\b"
+    r"\b(?:gnu|clang)::|#\s*pragma (?!once)|\b_Pragma\b|\b_MSC_VER\b"
     r"|\b__(?!(?:cplusplus|cpp_\w+|has_include|VA_ARGS__|VA_OPT__|linux__|APPLE__|GLIBC__)\b)\w+")
 FOREIGN_MACRO = re.compile(r"\b(?:(?:min|max)\(|(?:emit|signals|slots|foreach|forever|interface|near|far|small)\b)")
 ROW_ADDRESS = re.compile(r"[=!]= *&(?:\w+::)*(?:\w+_(?:block|file)|row)\b|&[\w.]*row(?:\(\))? *[=!]=")

@@ -24,6 +24,8 @@ CXX_FLAGS = ["-std=c++23", "-Iinclude", "-Isrc", "-Itests",
              "-Ibenchmarks", "-Itests/stored/data", "-Itests/docs/released/generated/classes",
              "-DBOOST_TEST_DYN_LINK", "-DTFPP_SEPARATE_COMPILATION", "-DTFPP_TEST_HAS_FUNCTIONS=1",
              '-DTFPP_TESTS=""', '-DTFPP_DOCS=""', '-DTFPP_COMMAND=""', '-DGUARD_SCHEMAS=""']
+# Tests keep their inputs in constants.
+TEST_OPTIONS = ["--checks=-bugprone-throwing-static-initialization"]
 LIBRARY_FOLDERS = ("core", "files", "functions", "project")
 
 INCLUDE = re.compile(r'^#include "(.*)"', re.MULTILINE)
@@ -59,6 +61,10 @@ def is_script(file: Path, suffix: str, interpreter: bytes) -> bool:
     return re.match(rb"#!.*\b" + interpreter + rb"\b", file.read_bytes()[:100]) is not None
 
 
+def is_test(unit: Path) -> bool:
+    return unit.name == "tests.cpp" or unit.parts[0] == "tests"
+
+
 def tidy_commands(files: list[Path], scratch: Path) -> list[Command]:
     """Headers and test files are joined into one unit each, because every unit parses the library again."""
     sources = [file for file in files if file.suffix in (".hpp", ".ipp", ".cpp")]
@@ -78,7 +84,7 @@ def tidy_commands(files: list[Path], scratch: Path) -> list[Command]:
     # The compiler spells a path as it was included, such as `tests/unit/check/../support/x.hpp`.
     names = "|".join(re.escape("/".join(file.parts[-2:])) for file in sources)
     return [[program, "--quiet", "--config-file=.clang-tidy", f"--header-filter=(^|/)({names})$", str(unit),
-             "--", *CXX_FLAGS] for unit in units]
+             *TEST_OPTIONS * is_test(unit), "--", *CXX_FLAGS] for unit in units]
 
 
 def commands(files: list[Path], scratch: Path) -> list[Command]:

@@ -5,9 +5,6 @@
 #include <tfpp/impl/base/path_text.ipp>
 #include <tfpp/impl/base/replacement_file.ipp>
 #include <tfpp/impl/base/text/identifiers.ipp>
-#include <tfpp/impl/document/blocks/check.ipp>
-#include <tfpp/impl/document/blocks/encryption.ipp>
-#include <tfpp/impl/document/blocks/language.ipp>
 #include <tfpp/impl/document/blocks/mock_provider.ipp>
 #include <tfpp/impl/document/blocks/run.ipp>
 #include <tfpp/impl/document/built_in/built_in.ipp>

@@ -217,7 +217,7 @@ const std::string& ClassWriter::builder_of(SchemaItem item) {
   write_declarations(name, members, usage_of(name, pascal_case(item.name()), /*is_named=*/false));
   if (!braces_.contains(name)) write_advice(item, members);
   write_nested_constructors(name, members, role);
-  write_setters(name, members, role);
+  write_setters(members, role);
   code_.close("};");
   return name;
 }
@@ -402,31 +402,36 @@ void ClassWriter::write_nested_constructors(const std::string& name, const Membe
 }
 
 /// Writes a setter, and its overload for the required arguments of a nested class in braces.
-void ClassWriter::write_setter(const SetterHead& start, const Member& member,
+void ClassWriter::write_setter(const std::string& setter, const Member& member,
                                const std::string& parameter, bool has_key) {
-  const std::string head = joined({start.declaration, has_key ? "std::string_view key, " : ""});
-  const std::string_view stored =
-      has_key ? "tf::store(*this, key, value)" : "tf::store(*this, value)";
-  const std::string store = start.is_on_temporary ? joined({"return ::std::move(", stored, ");"})
-                                                  : joined({"return ", stored, ";"});
-  const std::string_view end = start.is_on_temporary ? ") &&" : ") & TFPP_LIFETIMEBOUND";
-  const auto plain = [&] { code_.function(joined({head, parameter, " value", end}), store); };
-  if (has_key ? member.braces == nullptr : !takes_designators(member)) return plain();
-  const bool is_empty = member.braces->usage.empty();
-  const auto overload = [&](const std::string& given, const std::string& value) {
-    code_.line({head, given, is_empty ? "," : " given,"});
-    code_.open({"    tf::Location where = tf::Location::current()", end, " {"});
-    code_.line({parameter, " value(", value, ", where);"});
+  const std::string head = joined({deprecation_of(member.item), "Self_ ", setter,
+                                   "(this Self_&& me, ", has_key ? "std::string_view key, " : ""});
+  const std::string_view store = has_key ? "tf::store(me, key, value);" : "tf::store(me, value);";
+  const auto finish = [&] {
     code_.line({store});
+    code_.line({"return me;"});
     code_.close("}");
   };
+  if (has_key ? member.braces == nullptr : !takes_designators(member)) {
+    code_.line({"template <class Self_>"});
+    code_.open({head, parameter, " value) {"});
+    return finish();
+  }
+  const bool is_empty = member.braces->usage.empty();
+  const auto overload = [&](const std::string& given, const std::string& value,
+                            const std::string& deduced = {}) {
+    code_.line({"template <class Self_", deduced, ">"});
+    code_.line({head, given, value.contains("given") ? " given," : ","});
+    code_.open({"    tf::Location where = tf::Location::current()) {"});
+    code_.line({parameter, " value(", value, ", where);"});
+    finish();
+  };
   if (member.item.is_block()) {
-    code_.line({yielding});
-    plain();
+    // Designators may fit this overload too, which then yields because it is less specialized.
+    overload("Given_&&", "::std::forward<Given_>(given)", ", class Given_ = " + parameter);
   } else {
     // An `Argument` parameter would fail on any designator, even one meant for the last overload.
-    code_.line({"template <class Given_>"});
-    overload("const Given_&", "given");
+    overload("const Given_&", "given", ", class Given_");
     const bool is_list = !has_key && member.item.type().kind() != Kind::object;
     overload(joined({"std::initializer_list<",
                      is_list ? joined({scope_, "::", member.braces->name, "<", member.alias, ">"})
@@ -440,16 +445,13 @@ void ClassWriter::write_setter(const SetterHead& start, const Member& member,
 }
 
 /// @param getters the members of the base class that the setters must not hide
-void ClassWriter::write_setters(const std::string& name, const Members& members, Role role,
-                                const Members& getters) {
+void ClassWriter::write_setters(const Members& members, Role role, const Members& getters) {
   NameSet inherited;
   for (const Member& getter : getters) inherited.insert(getter.name);
   for (const Member& member : members) {
     for (const std::string& setter : function_names(member.name)) {
       code_.blank();
-      write_setters_of(member, {joined({name, "& ", setter, "("})}, role);
-      if (!member.item.is_read_only())
-        write_setters_of(member, {joined({"[[nodiscard]] ", name, " ", setter, "("}), true}, role);
+      write_setters_of(member, setter, role);
       if (member.braces != nullptr) write_other_braces(setter, member);
     }
     if (inherited.contains(member.name)) code_.line({"using Base::", member.name, ";"});
@@ -471,14 +473,12 @@ void ClassWriter::write_other_braces(const std::string& setter, const Member& me
   code_.line({"void ", setter, "(...) const volatile TFPP_REFUSED;"});
 }
 
-void ClassWriter::write_setters_of(const Member& member, const SetterHead& head, Role role) {
+void ClassWriter::write_setters_of(const Member& member, const std::string& setter, Role role) {
   const SchemaItem item = member.item;
   if (item.is_read_only())
-    return code_.line({head.declaration, "tf::ReadOnly<names::", member.name, ">) const;"});
-  const SetterHead start{deprecation_of(item) + head.declaration, head.is_on_temporary};
-  if (!head.is_on_temporary)
-    code_.comment(setter_comment(item, item.is_required() && role != Role::plain_object));
-  write_setter(start, member, parameter_of(member), /*has_key=*/false);
+    return code_.line({"void ", setter, "(tf::ReadOnly<names::", member.name, ">) const;"});
+  code_.comment(setter_comment(item, item.is_required() && role != Role::plain_object));
+  write_setter(setter, member, parameter_of(member), /*has_key=*/false);
   if (member.alias.empty() || item.type().kind() != Kind::map ||
       item.type().element().kind() != Kind::object)
     return;
@@ -488,8 +488,8 @@ void ClassWriter::write_setters_of(const Member& member, const SetterHead& head,
                     ", tf::required | tf::labeled | tf::single",
                     member.braces != nullptr ? " | tf::overloaded>" : ">"})
           : joined({"tf::Argument<names::", member.name, ", tf::Object<", member.alias, ">>"});
-  if (!head.is_on_temporary) code_.comment("Sets one entry of the map.");
-  write_setter(start, member, entry, /*has_key=*/true);
+  code_.comment("Sets one entry of the map.");
+  write_setter(setter, member, entry, /*has_key=*/true);
 }
 
 // Top-level blocks and functions
@@ -551,7 +551,7 @@ std::string ClassWriter::write_block(const BlockClass& block) {
     code_.line({"static constexpr char tfpp_source[] = ", string_literal(block.source), ";"});
   write_declarations(name, members, usage_of(name, block.name, block.kind.is_named));
   if (role != Role::backend) write_block_constructors(name, members, block);
-  write_setters(name, members, role, getters);
+  write_setters(members, role, getters);
   code_.close("};");
   return name;
 }

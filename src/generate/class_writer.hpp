@@ -117,16 +117,9 @@ class ClassWriter {
   void write_block_constructors(const std::string& name, const Members& members,
                                 const BlockClass& block);
   void write_stores(const Members& members);
-  struct SetterHead {
-    /// The declaration up to the opening parenthesis.
-    std::string declaration{};
-    /// Whether this is the twin that returns by value.
-    bool is_on_temporary = false;
-  };
-  void write_setters(const std::string& name, const Members& members, Role role,
-                     const Members& getters = {});
-  void write_setters_of(const Member& member, const SetterHead& head, Role role);
-  void write_setter(const SetterHead& start, const Member& member, const std::string& parameter,
+  void write_setters(const Members& members, Role role, const Members& getters = {});
+  void write_setters_of(const Member& member, const std::string& setter, Role role);
+  void write_setter(const std::string& setter, const Member& member, const std::string& parameter,
                     bool has_key);
   void write_other_forms(const std::string& name, const Members& members, bool is_named,
                          bool has_location);

@@ -86,9 +86,9 @@ BOOST_AUTO_TEST_CASE(headers_carry_the_documentation) {
   gen({shapes_option});
   BOOST_TEST(says(
       text("providers/shapes/server.hpp"),
-      {"struct Server\n", "[[deprecated(\"Use size.\")]] Server& flavor(",
-       "/// The `name`.\n  /// Required.", "/// Sensitive", "& password(", "/// Write-only",
-       "& password_wo(", "/// A server.",
+      {"struct Server\n", "[[deprecated(\"Use size.\")]] Self_ flavor(",
+       "/// The `name`.\n  /// Required.", "/// Sensitive", "Self_ password(", "/// Write-only",
+       "Self_ password_wo(", "/// A server.",
        "@see "
        "https://registry.terraform.io/providers/hashicorp/shapes/2.3.0/docs/resources/server\n"}));
   BOOST_TEST(says(text("providers/shapes/services/server.hpp"),
@@ -128,7 +128,7 @@ BOOST_AUTO_TEST_CASE(asks_terraform_for_a_provider) {
 BOOST_AUTO_TEST_CASE(asks_terraform_for_a_module_that_is_not_a_directory, *needs_terraform()) {
   const std::string source = "file://" + fs::canonical(network_path).string();
   BOOST_TEST(says(gen({"module", source}), {"network: 2 written"}));
-  BOOST_TEST(says(text("network/module.hpp"), {"source(\"" + source, "& cidr("}));
+  BOOST_TEST(says(text("network/module.hpp"), {"source(\"" + source, "Self_ cidr("}));
 }
 
 BOOST_AUTO_TEST_CASE(explains_invalid_input) {

@@ -186,7 +186,7 @@ class Judge {
     if (shape->kind == Shape::Kind::list) return truth(wanted == value);
     const auto is_within = [](const json::array& some, const json::array& others) {
       return std::ranges::all_of(some, [&](const json::value& one) {
-        return std::find(others.begin(), others.end(), one) != others.end();
+        return std::ranges::find(others, one) != others.end();
       });
     };
     return truth(is_within(wanted.as_array(), value.as_array()) &&

@@ -139,8 +139,11 @@ inline void test_changes(S& s, const Plan& plan) {
 inline Value values_from_file(S& s) {
   const char* const names[] = {"values.json", "values.yaml"};
   const std::string path = s.file(s.random.pick(names));
-  s.scratch->write({{path, boost::json::serialize(to_boost_json(s.values))}});
-  const LoadedValue file = s.one_in(2) ? load_value(path) : load_layers({path, path});
+  const std::string text = boost::json::serialize(to_boost_json(s.values));
+  s.scratch->write({{path, text}});
+  const LoadedValue file = s.one_in(3)   ? load_value_text(text, path)
+                           : s.one_in(2) ? load_value(path)
+                                         : load_layers({path, path});
   return file.as<Value>({.ignore_unknown_keys = s.one_in(2)});
 }
 

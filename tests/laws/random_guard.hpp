@@ -175,7 +175,7 @@ class RandomGuard {
     json::array out;
     for (const json::value& value : values)
       out.push_back(value.is_null() || chance(3) ? expected(each, value) : value);
-    if (chance(3)) std::reverse(out.begin(), out.end());
+    if (chance(3)) std::ranges::reverse(out);
     return leaf(Kind::equal, std::move(out));
   }
 

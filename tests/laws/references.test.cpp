@@ -77,9 +77,8 @@ class Program {
     const boost::json::value json = boost::json::parse(text);
     const auto address = addresses();
     const Diagnostics found = check(doc_);
-    const bool is_ambiguous = std::any_of(found.begin(), found.end(), [](const Diagnostic& one) {
-      return one.rule == "ambiguous-reference";
-    });
+    const bool is_ambiguous = std::ranges::any_of(
+        found, [](const Diagnostic& one) { return one.rule == "ambiguous-reference"; });
     if (is_ambiguous) {
       BOOST_CHECK_THROW(static_cast<void>(to_json(doc_)), Error);
     } else {
@@ -192,7 +191,7 @@ class Program {
         throw Stop();
       });
     } catch (const Stop&) {
-      std::copy(targets.begin(), targets.end(), targets_.begin());
+      std::ranges::copy(targets, targets_.begin());
       users_ = users;
     }
   }

@@ -124,9 +124,8 @@ std::string zsh_script(const CLI::App& app) {
           if (c == '[' || c == ']' || c == ':') what += '\\';
           what += c;
         }
-        // " " + ... triggers a false overflow warning in optimized g++ 12 builds.
-        out += ' ';
-        out += shell_quoted(name + "[" + what + "]" + (takes_value(*option) ? ":value:" : ""));
+        out +=
+            ' ' + shell_quoted(name + "[" + what + "]" + (takes_value(*option) ? ":value:" : ""));
       }
     }
     if (!commands_of(*command).empty()) out += " '2:command:(" + joined_commands(*command) + ")'";

@@ -17,8 +17,8 @@ COMPILER = sys.argv[1] if len(sys.argv) > 1 else "g++"
 SEPARATE = "-DTFPP_SEPARATE_COMPILATION"
 
 # The lines of tfpp that a header reaches with separate compilation; for the others, beyond tfpp.hpp.
-LINES = {"tfpp": 12350, "typed": 1050, "verify": 860, "check": 1900, "testing": 2700, "plan": 2700, "project": 4100,
-         "structs": 1600, "terraform": 4580}
+LINES = {"tfpp": 11800, "typed": 750, "verify": 980, "check": 1950, "testing": 2700, "plan": 2800, "project": 3950,
+         "structs": 1500, "terraform": 4400}
 # Standard headers that no signature in the header needs.
 UNWANTED = {"tfpp": ["algorithm", "filesystem", "functional", "map", "memory", "ostream", "ranges"],
             "check": ["algorithm", "filesystem", "ranges"],

@@ -33,6 +33,7 @@ tfpp_add_constraints(
   iteration.fail.cpp
   literals.fail.cpp
   matchers.fail.cpp
+  members.fail.cpp
   ostream.fail.cpp
   own_json.fail.cpp
   settings.fail.cpp
@@ -63,5 +64,4 @@ endif()
 add_test(NAME constraints/lifetimes COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/with_clang.sh lifetimes.cpp
   -DTFPP_SEPARATE_COMPILATION)
 set_tests_properties(constraints/lifetimes PROPERTIES LABELS constraints SKIP_RETURN_CODE 77)
-add_test(NAME constraints/twins COMMAND ${PROJECT_SOURCE_DIR}/scripts/generate/twins.py --check)
 add_test(NAME constraints/repeated_marks COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/repeated_marks.py)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// A setter has several overloads, but the error for a wrong call does not list them.
+// The error for a wrong call of a setter is short, and names the cause.
 #include <tfpp/tfpp.hpp>
 
 #include <cstddef>
@@ -9,15 +9,21 @@ using namespace tfpp;
 
 void f() {
 #if defined(CASE_wrong_type)
-  // expect-short-error: expected description.string_view text.
+  // expect-short-error: int.* to .*string_view
   auto v = Variable("a").description(5);
 #elif defined(CASE_too_many_arguments)
-  // expect-short-error: expected set.Name name, ValueView value.
+  // expect-short-error: expected set.name, value.
   auto r = Resource("a_b", "c").set("a", std::string(), 2);
 #elif defined(CASE_const_block)
-  // expect-short-error: not const
+  // expect-short-error: this object is const
   const Resource r("a_b", "c");
   r.set("a", 1);
+#elif defined(CASE_wrong_body)
+  // expect-short-error: expected the body of a nested block
+  auto r = Resource("a_b", "c").block("d", 3);
+#elif defined(CASE_wrong_part)
+  // expect-short-error: expected a block
+  auto d = Document().add(3);
 #elif defined(CASE_wrong_block)
   // expect-short-error: expected lifecycle.Lifecycle
   Body body;

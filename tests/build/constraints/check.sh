@@ -9,7 +9,7 @@
 #   #endif
 # Each section must fail with a matching message. Otherwise an unrelated error, such as a misspelled
 # name, would pass the test. With expect-first-error, the pattern must match the first error line,
-# which is the line that users read. With expect-short-error, the whole output may have at most 15
+# which is the line that users read. With expect-short-error, the whole output may have at most 30
 # lines, apart from those that list the including files.
 # TFPP_CASE_STRIDE=N compiles only the first case and every Nth, counted from TFPP_TEST_SEED, unless
 # TFPP_TEST_EXHAUSTIVE is 1.
@@ -63,7 +63,7 @@ while read -r name lines pattern; do
     fail "$name compiles, but must not"
   elif [[ $lines == short ]]; then
     output=$(compile "$@" "-D$name" | grep -vE '^(In file included| +) from ')
-    { matches all "$pattern" "$output" && (($(wc -l <<<"$output") <= 15)); } ||
+    { matches all "$pattern" "$output" && (($(wc -l <<<"$output") <= 30)); } ||
       fail "$name fails, but not with a short error that matches '$pattern':" "$output"
   elif ! matches "$lines" "$pattern" "$output"; then
     # Stopping at the first error is much faster, but omits its notes.

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
-// An expression cannot be streamed into a string.
+// An expression cannot be streamed or formatted into a string.
 #include <tfpp/ostream.hpp>
 #include <tfpp/tfpp.hpp>
 
+#include <format>
 #include <sstream>
 #include <string>
 
@@ -11,6 +12,15 @@ using namespace tfpp;
 #ifdef CASE_into_text
 // expect-first-error: an expression cannot be streamed into a string: use tmpl
 void f() { std::ostringstream() << var("x"); }
+#elif defined(CASE_formatted_expression)
+// expect-first-error: would become plain text: use tmpl
+std::string text = std::format("{}", var("x"));
+#elif defined(CASE_formatted_value)
+// expect-first-error: would become plain text: use tmpl
+std::string text = std::format("{}", Object());
+#elif defined(CASE_formatted_block)
+// expect-first-error: would become plain text: use tmpl
+std::string text = std::format("{}", Variable("x"));
 #elif defined(CASE_as_text)
 // expect-first-error: only Terraform knows.*tmpl
 std::string text = var("x");

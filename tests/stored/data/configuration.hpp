@@ -8,7 +8,7 @@ namespace stored_data {
 
 inline tfpp::Document configuration() {
   using namespace tfpp;
-  const auto env = Variable("env").type(types::string).default_value("dev");
+  const auto env = Variable("env").type(types::string).default_("dev");
   Resource web("terraform_data", "web");
   web.comment("Serves the site.").for_each(List{"blue", "green"});
   web.set("input",

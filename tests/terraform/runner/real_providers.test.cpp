@@ -163,7 +163,7 @@ BOOST_AUTO_TEST_CASE(an_offline_plan_with_mocks_fails_if_the_test_does, *needs_p
 }
 
 BOOST_AUTO_TEST_CASE(ignore_changes_needs_brackets_for_the_key_of_a_map, *needs_providers()) {
-  const auto name = Variable("name").default_value("first");
+  const auto name = Variable("name").default_("first");
   const auto pet = [&](const char* label, const char* entry) {
     return Resource("random_pet", label)
         .set("keepers", {{"Name", name}})

@@ -2,6 +2,7 @@
 #include "support/terraform.hpp"
 #include "unit/document/typed/bodies.hpp"
 #include <tfpp/built_in.hpp>
+#include <tfpp/edit.hpp>
 #include <tfpp/schema.hpp>
 
 #include <set>
@@ -120,6 +121,15 @@ BOOST_AUTO_TEST_CASE(terraform_knows_every_backend_setting, *tfpp_test::needs_te
   BOOST_TEST(
       complaints ==
       R"(The given configuration is not valid for backend "local": unexpected attribute "wrong".)");
+}
+
+BOOST_AUTO_TEST_CASE(a_member_of_a_generated_class_hides_no_other_setter) {
+  struct Release : typed::TypedBody<Release, Resource> {
+    using TypedBody::TypedBody;
+    void set(int /*value*/) {}
+  };
+  BOOST_TEST(written(Release("t_a", "a").set_in("b.c", 1).count(2)) ==
+             written(Resource("t_a", "a").set("b", {{"c", 1}}).count(2)));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -46,6 +46,8 @@ std::string entry_of(const Rule& rule) {
 constexpr std::string_view without_example[] = {"assumed-spelling",
                                                 "ignored-file",
                                                 "invalid-schemas",
+                                                "invalid-setting",
+                                                "invalid-template",
                                                 "invalid-unicode",
                                                 "json-limit",
                                                 "not-writable",

@@ -169,7 +169,7 @@ BOOST_AUTO_TEST_CASE(terraform_converts_to_the_same_values, *needs_terraform()) 
   const auto add = [&](const char* constraint, const Literal& value, bool is_hidden = false) {
     const std::string name = "v" + std::to_string(count++);
     doc.add(Variable(name).type(type(constraint)), Locals().set(name, value),
-            Variable(name + "_twin").type(type(constraint)).default_value(value),
+            Variable(name + "_twin").type(type(constraint)).default_(value),
             Output(name).value(to_expr(List{var(name)}) == List{var(name + "_twin")}));
     values.set(name, is_hidden ? Value(local(name)) : Value(value));
   };

@@ -81,7 +81,7 @@ struct Zoned {
   std::optional<Value> extra{};
 };
 
-// This initializer crashes g++ 12 if it is instantiated while the members are counted.
+// This initializer must not disturb the counting of the members.
 BOOST_AUTO_TEST_CASE(a_default_may_be_a_list_of_strings) {
   BOOST_TEST(json_of(Zoned{}) == R"({"zones":["a","b"]})");
   BOOST_TEST(variables_of<Zoned>().at(0).get("default").json() == R"(["a","b"])");

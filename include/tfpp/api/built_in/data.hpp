@@ -25,36 +25,32 @@ struct Store : tf::TypedBody<Store<Lazy>> {
   };
 
   /// Write-only: the value is never stored, and references to it are null.
-  Store& input(tf::Argument<names::input, tf::Any> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Store input(tf::Argument<names::input, tf::Any> value) && {
-    return ::std::move(tf::store(*this, value));
-  }
-
-  Store& output(tf::ReadOnly<names::output>) const;
-
-  Store& replace(tf::Argument<names::replace, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Store replace(tf::Argument<names::replace, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ input(this Self_&& me, tf::Argument<names::input, tf::Any> value) {
+    tf::store(me, value);
+    return me;
   }
 
-  Store& sensitive(tf::Argument<names::sensitive, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Store sensitive(tf::Argument<names::sensitive, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  void output(tf::ReadOnly<names::output>) const;
+
+  template <class Self_>
+  Self_ replace(this Self_&& me, tf::Argument<names::replace, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
-  Store& sensitive_output(tf::ReadOnly<names::sensitive_output>) const;
-
-  Store& version(tf::Argument<names::version, tf::Any> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
+  template <class Self_>
+  Self_ sensitive(this Self_&& me, tf::Argument<names::sensitive, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
-  [[nodiscard]] Store version(tf::Argument<names::version, tf::Any> value) && {
-    return ::std::move(tf::store(*this, value));
+
+  void sensitive_output(tf::ReadOnly<names::sensitive_output>) const;
+
+  template <class Self_>
+  Self_ version(this Self_&& me, tf::Argument<names::version, tf::Any> value) {
+    tf::store(me, value);
+    return me;
   }
 };
 
@@ -122,50 +118,42 @@ struct Data
   Data(tf::Blank, std::string_view name) : Base(tfpp_type, name, tf::Location()) {}
   template <class = void> explicit Data(std::string_view, const data::DataBraces<Data>&);
 
-  Data& id(tf::ReadOnly<names::id>) const;
+  void id(tf::ReadOnly<names::id>) const;
   using Base::id;
 
-  Data& input(tf::Argument<names::input, tf::Any> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Data input(tf::Argument<names::input, tf::Any> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ input(this Self_&& me, tf::Argument<names::input, tf::Any> value) {
+    tf::store(me, value);
+    return me;
   }
   using Base::input;
 
-  Data& output(tf::ReadOnly<names::output>) const;
+  void output(tf::ReadOnly<names::output>) const;
   using Base::output;
 
   /// Sets the block.
-  template <class = void>
-  Data& store(
-      tf::Blocks<names::store, Store, tf::overloaded | tf::single> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
+  template <class Self_, class Given_ = tf::Blocks<names::store, Store, tf::overloaded | tf::single>>
+  Self_ store(this Self_&& me, Given_&& given,
+      tf::Location where = tf::Location::current()) {
+    tf::Blocks<names::store, Store, tf::overloaded | tf::single> value(::std::forward<Given_>(given), where);
+    tf::store(me, value);
+    return me;
   }
-  Data& store(const data::StoreBraces<Store>&,
-      tf::Location where = tf::Location::current()) & TFPP_LIFETIMEBOUND {
+  template <class Self_>
+  Self_ store(this Self_&& me, const data::StoreBraces<Store>&,
+      tf::Location where = tf::Location::current()) {
     tf::Blocks<names::store, Store, tf::overloaded | tf::single> value(Store(), where);
-    return tf::store(*this, value);
-  }
-  template <class = void>
-  [[nodiscard]] Data store(tf::Blocks<names::store, Store, tf::overloaded | tf::single> value) && {
-    return ::std::move(tf::store(*this, value));
-  }
-  [[nodiscard]] Data store(const data::StoreBraces<Store>&,
-      tf::Location where = tf::Location::current()) && {
-    tf::Blocks<names::store, Store, tf::overloaded | tf::single> value(Store(), where);
-    return ::std::move(tf::store(*this, value));
+    tf::store(me, value);
+    return me;
   }
   TFPP_REMEDY("braces take exactly the required arguments; otherwise pass [](auto& it) { it.name(x); }")
   void store(...) const volatile TFPP_REFUSED;
   using Base::store;
 
-  Data& triggers_replace(
-      tf::Argument<names::triggers_replace, tf::Any> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Data triggers_replace(tf::Argument<names::triggers_replace, tf::Any> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ triggers_replace(this Self_&& me, tf::Argument<names::triggers_replace, tf::Any> value) {
+    tf::store(me, value);
+    return me;
   }
   using Base::triggers_replace;
 };

@@ -5,6 +5,7 @@
 
 #include <concepts>
 #include <initializer_list>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -23,14 +24,14 @@ namespace detail {
 
 template <class T>
 concept DocumentByName = requires(const T& pair) {
-  { pair.first } -> std::convertible_to<std::string_view>;
-  { pair.second } -> std::convertible_to<const Document&>;
+  { pair_key(pair) } -> std::convertible_to<std::string_view>;
+  { pair_value(pair) } -> std::convertible_to<const Document&>;
 };
 
 }  // namespace detail
 
 /// The in-memory files of a module. Pass this to `check` or `checks_clean` when documents refer to
-/// each other. It does not own the documents.
+/// each other. It does not own the documents, unless a view has produced them.
 ///
 ///     check({&network, &services})
 ///     check({{"network.tf.json", &network}, {"services.tf.json", &services}})
@@ -44,8 +45,13 @@ class ModuleFiles {
   template <detail::Range Files>
     requires detail::DocumentByName<detail::ElementOf<Files>>
   ModuleFiles(const Files& files) {
-    for (const auto& [name, document] : files)
-      files_.push_back({std::string(name), &static_cast<const Document&>(document)});
+    for (const auto& entry : detail::to_iterate(files)) {
+      const Document* document = &static_cast<const Document&>(detail::pair_value(entry));
+      // The elements of a view may be computed, and gone after this step.
+      if constexpr (!detail::Container<Files> && !std::is_array_v<Files>)
+        document = copies_.emplace_back(std::make_shared<const Document>(*document)).get();
+      files_.push_back({std::string(detail::pair_key(entry)), document});
+    }
   }
   // NOLINTEND(google-explicit-constructor)
 
@@ -56,6 +62,7 @@ class ModuleFiles {
 
  private:
   std::vector<ModuleFile> files_;
+  std::vector<std::shared_ptr<const Document>> copies_{};
 };
 
 }  // namespace tfpp

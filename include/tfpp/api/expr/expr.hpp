@@ -11,6 +11,7 @@
 //
 // See https://developer.hashicorp.com/terraform/language/expressions
 
+#include <tfpp/api/expr/formatting.hpp>
 #include <tfpp/api/expr/known_type.hpp>
 #include <tfpp/api/syntax/precedence.hpp>
 #include <tfpp/fwd.hpp>
@@ -100,7 +101,7 @@ struct Printing;
 class Printable {
  public:
   template <class Stream, std::derived_from<Printable> T>
-    requires requires(Stream& stream) { stream.rdbuf(); }
+    requires(std::same_as<Stream, PrintedText> || requires(Stream& stream) { stream.rdbuf(); })
   friend Stream& operator<<(Stream& stream, const T& printed) {
     static_assert(
         requires { sizeof(Printing<T>); }, "include <tfpp/ostream.hpp> to print it with <<");

@@ -124,9 +124,9 @@ using Bare = typename Uncommented<T>::type;
 /// - Number: integers, floating-point numbers and `number("...")`.
 /// - String: strings, and paths in generic format.
 /// - Expression: `Expr`, and blocks, which are replaced by their reference.
-/// - List: `List`, ranges and C arrays.
-/// - Object: braces (in order), `Object`, maps and ranges of pairs. Integer and enum keys become
-///   strings.
+/// - List: `List`, C arrays, and any input range, which is read once.
+/// - Object: braces (in order), `Object`, maps, and ranges of pairs such as
+///   `std::views::zip(keys, values)`. Integer and enum keys become strings.
 /// - The contained value: `Value`, variants and optionals. An empty optional is absent.
 /// - Anything else: types with an `emit_value` function; see `ValueSink`.
 ///
@@ -402,11 +402,9 @@ class BasicView {
       sink.number(detail::text::NumberText(value).view());
     } else if constexpr (detail::PathLike<T>) {
       sink.text(PathText(value), false);
-    } else if constexpr (detail::ChangingRange<T>) {
-      T copy = value;
-      emit_range(sink, copy);
     } else {
-      emit_range(sink, value);
+      auto&& range = detail::to_iterate(value);
+      emit_range(sink, range);
     }
   }
 
@@ -455,14 +453,15 @@ class BasicView {
 
   template <class Pair>
   static void emit_member(ValueSink& sink, const Pair& pair) {
-    const BasicView value = pair.second;
+    const BasicView value = detail::pair_value(pair);
     if (value.is_absent()) return;
-    if constexpr (detail::text::Integer<std::remove_cvref_t<decltype(pair.first)>>) {
-      sink.key(detail::text::NumberText(pair.first).view(), false);
-    } else if constexpr (std::is_enum_v<std::remove_cvref_t<decltype(pair.first)>>) {
-      detail::emit_key(sink, pair.first);
+    const auto& key = detail::pair_key(pair);
+    if constexpr (detail::text::Integer<std::remove_cvref_t<decltype(key)>>) {
+      sink.key(detail::text::NumberText(key).view(), false);
+    } else if constexpr (std::is_enum_v<std::remove_cvref_t<decltype(key)>>) {
+      detail::emit_key(sink, key);
     } else {
-      sink.key(detail::text::checked_view(pair.first), false);
+      sink.key(detail::text::checked_view(key), false);
     }
     detail::emit_view(sink, value);
   }

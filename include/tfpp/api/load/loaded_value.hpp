@@ -10,6 +10,7 @@
 
 #include <cstddef>
 #include <initializer_list>
+#include <string>
 #include <string_view>
 #include <type_traits>
 #include <utility>
@@ -78,7 +79,8 @@ class LoadedValue {
   ///     load_value("teams.json").as<std::vector<Team>>()
   ///
   /// @throws Error with a line for each of up to 100 different problems, such as
-  ///   `teams.json:12: teams[1].port: expected a number, but found a string`.
+  ///   `teams.json:12: teams[1].port: expected a number, but found a string`. Its `diagnostics`
+  ///   have the rule `invalid-setting`.
   template <class T, detail::Included = detail::StructsHeader>
   [[nodiscard]] T as(const StructOptions& options = {}) const {
     return detail::read_data_as<T>(layers_.data(), layers_.size(), options);
@@ -115,6 +117,16 @@ class LoadedValue {
 /// @throws Error if the file cannot be read. `LoadedValue::as` reports mistakes in the text.
 [[nodiscard]] LoadedValue load_value(const PathText& path);
 
+/// Like `load_value`, for settings that are in memory, such as the body of a request. The `name`
+/// selects the format, and is shown in messages.
+///
+///     const auto request = load_value_text(body, "request.json").as<Request>();
+[[nodiscard]] inline LoadedValue load_value_text(std::string_view text,
+                                                 std::string_view name = {}) {
+  return LoadedValue(
+      {.name = std::string(name), .text = std::string(text), .syntax = file_syntax(name)});
+}
+
 /// Reads the settings files at `paths` like `load_value`, each in its own format, and merges them
 /// in that order. Objects merge at any depth. Any other value, null too, replaces the earlier one.
 ///
@@ -125,11 +137,12 @@ class LoadedValue {
 [[nodiscard]] inline LoadedValue load_layers(std::initializer_list<PathText> paths) {
   return detail::Access::make<LoadedValue>(paths.begin(), paths.end());
 }
-/// Like the overload above, for a container of strings or paths.
-template <class Paths>
-  requires std::is_convertible_v<const typename Paths::value_type&, PathText>
+/// Like the overload above, for a range of strings or paths.
+template <detail::Range Paths>
+  requires std::is_convertible_v<const detail::ElementOf<Paths>&, PathText>
 [[nodiscard]] LoadedValue load_layers(const Paths& paths) {
-  const std::vector<PathText> all(paths.begin(), paths.end());
+  std::vector<PathText> all;
+  for (const auto& path : detail::to_iterate(paths)) all.push_back(path);
   return detail::Access::make<LoadedValue>(all.data(), all.data() + all.size());
 }
 

@@ -39,7 +39,9 @@ void build_from_place(const SettingPlace& place, FunctionRef<void()> add);
 ///     build_from(files.at("services", name), [&] { root.add(service(name, settings)); });
 ///
 /// @throws Error that starts with the place, if `add` throws a `std::runtime_error` or a
-///   `std::logic_error`. `std::rethrow_if_nested` gives the original.
+///   `std::logic_error`. `std::rethrow_if_nested` gives the original. The paths of its
+///   `diagnostics` start with that of the place. An exception without any gets one with the rule
+///   `invalid-setting`.
 template <class F>
 void build_from(const SettingPlace& place, const F& add) {
   static_assert(std::is_void_v<decltype(add())>,

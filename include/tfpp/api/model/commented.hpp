@@ -41,8 +41,11 @@ struct Commented {
   }
 };
 
+/// Of a range that cannot be copied, the elements are stored.
 template <class T>
-using CommentedCopy = Commented<std::conditional_t<is_char_array<T>, std::string, T>>;
+using CommentedCopy = Commented<std::conditional_t<
+    is_char_array<T>, std::string,
+    std::conditional_t<Range<T> && !std::copy_constructible<T> && !std::is_array_v<T>, Value, T>>>;
 
 }  // namespace detail
 

@@ -124,8 +124,13 @@ class Mocks {
   ///
   /// @param pattern the data sources
   /// @param attributes their values, by name
-  Mocks& data(std::string_view pattern, const Object& attributes,
-              std::source_location where = std::source_location::current()) & TFPP_LIFETIMEBOUND;
+  template <class Self>
+  Self data(this Self&& me, std::string_view pattern, const Object& attributes,
+            std::source_location where = std::source_location::current()) {
+    detail::changeable<Mocks>(me).add_mock(
+        {detail::Mock::Kind::data, std::string(pattern), attributes, nullptr, where});
+    return me;
+  }
 
   /// Gives values to the computed attributes of resources. A configured argument wins.
   ///
@@ -133,9 +138,13 @@ class Mocks {
   ///
   /// @param pattern the resources
   /// @param attributes their values, by name
-  Mocks& resource(
-      std::string_view pattern, const Object& attributes,
-      std::source_location where = std::source_location::current()) & TFPP_LIFETIMEBOUND;
+  template <class Self>
+  Self resource(this Self&& me, std::string_view pattern, const Object& attributes,
+                std::source_location where = std::source_location::current()) {
+    detail::changeable<Mocks>(me).add_mock(
+        {detail::Mock::Kind::resource, std::string(pattern), attributes, nullptr, where});
+    return me;
+  }
 
   /// Computes the attributes of each data source that is read during the plan. If `compute` throws,
   /// the plan fails and names this line. It may be called more than once for an instance.
@@ -143,13 +152,14 @@ class Mocks {
   ///     .data("aws_iam_role", [](const MockedInstance& role) {
   ///       return Object{{"arn", "role/" + role.arguments["name"].as<std::string>()}};
   ///     })
-  template <std::invocable<const MockedInstance&> F>
-  Mocks& data(std::string_view pattern, F compute,
-              std::source_location where = std::source_location::current()) & TFPP_LIFETIMEBOUND {
-    return add_mock({.kind = detail::Mock::Kind::data,
-                     .pattern = std::string(pattern),
-                     .where = where,
-                     .callable = std::move(compute)});
+  template <class Self, std::invocable<const MockedInstance&> F>
+  Self data(this Self&& me, std::string_view pattern, F compute,
+            std::source_location where = std::source_location::current()) {
+    detail::changeable<Mocks>(me).add_mock({.kind = detail::Mock::Kind::data,
+                                            .pattern = std::string(pattern),
+                                            .where = where,
+                                            .callable = std::move(compute)});
+    return me;
   }
 
   /// Calls `compute` for the attributes of each resource that `pattern` selects, as `data` does.
@@ -157,12 +167,12 @@ class Mocks {
   /// stays unknown. So a mock can give only what is certain, such as the start of an ARN.
   ///
   ///     .resource("aws_*", [](const MockedInstance&) { return Object{{"arn", tmpl("arn:{}", expr("self.arn"))}}; })
-  template <std::invocable<const MockedInstance&> F>
-  Mocks& resource(
-      std::string_view pattern, F compute,
-      std::source_location where = std::source_location::current()) & TFPP_LIFETIMEBOUND {
-    return add_mock(
+  template <class Self, std::invocable<const MockedInstance&> F>
+  Self resource(this Self&& me, std::string_view pattern, F compute,
+                std::source_location where = std::source_location::current()) {
+    detail::changeable<Mocks>(me).add_mock(
         {.pattern = std::string(pattern), .where = where, .callable = std::move(compute)});
+    return me;
   }
 
   /// Replaces module calls with outputs. Nothing in such a module is planned, so it needs no
@@ -172,8 +182,13 @@ class Mocks {
   ///
   /// @param pattern the module calls
   /// @param outputs their values, by name
-  Mocks& module(std::string_view pattern, const Object& outputs,
-                std::source_location where = std::source_location::current()) & TFPP_LIFETIMEBOUND;
+  template <class Self>
+  Self module(this Self&& me, std::string_view pattern, const Object& outputs,
+              std::source_location where = std::source_location::current()) {
+    detail::changeable<Mocks>(me).add_mock(
+        {detail::Mock::Kind::module, std::string(pattern), outputs, nullptr, where});
+    return me;
+  }
 
   /// Gives a provider's function one result for all arguments.
   ///
@@ -181,9 +196,13 @@ class Mocks {
   ///
   /// @param name `provider::`, the local name of the provider, `::` and the function
   /// @param result what each call returns
-  Mocks& function(
-      std::string_view name, const ValueView& result,
-      std::source_location where = std::source_location::current()) & TFPP_LIFETIMEBOUND;
+  template <class Self>
+  Self function(this Self&& me, std::string_view name, const ValueView& result,
+                std::source_location where = std::source_location::current()) {
+    detail::changeable<Mocks>(me).add_mock(
+        {detail::Mock::Kind::function, std::string(name), Value(result), nullptr, where});
+    return me;
+  }
 
   /// Gives a provider's function a result for these arguments.
   ///
@@ -192,16 +211,25 @@ class Mocks {
   /// @param name as above
   /// @param arguments those of the calls that get the result
   /// @param result what these calls return
-  Mocks& function(
-      std::string_view name, const List<>& arguments, const ValueView& result,
-      std::source_location where = std::source_location::current()) & TFPP_LIFETIMEBOUND;
+  template <class Self>
+  Self function(this Self&& me, std::string_view name, const List<>& arguments,
+                const ValueView& result,
+                std::source_location where = std::source_location::current()) {
+    detail::changeable<Mocks>(me).add_mock(
+        {detail::Mock::Kind::function, std::string(name), Value(result), arguments, where});
+    return me;
+  }
 
   /// Lets the mock that was added last match nothing, so that one set of mocks serves many roots.
   ///
   ///     .data("aws_caller_identity", {{"account_id", "123456789012"}}).optional()
   ///
   /// @throws Error if there is no mock yet.
-  Mocks& optional() & TFPP_LIFETIMEBOUND;
+  template <class Self>
+  Self optional(this Self&& me) {
+    detail::changeable<Mocks>(me).make_last_optional();
+    return me;
+  }
 
   /// Adds a `MockProvider`, `MockResource`, `MockData`, `OverrideResource`, `OverrideData` or
   /// `OverrideModule` block, or the overrides, variables and providers of a `Run`. The values are
@@ -212,7 +240,11 @@ class Mocks {
   ///     .add(OverrideResource(web).values({{"id", "i-1"}}))
   ///
   /// @throws Error for any other block.
-  Mocks& add(const BlockView& block) & TFPP_LIFETIMEBOUND;
+  template <class Self>
+  Self add(this Self&& me, const BlockView& block) {
+    detail::changeable<Mocks>(me).add_block(block);
+    return me;
+  }
 
   /// Adds the mocks, overrides and variables of a `MockFile` or a `TestFile`, apart from those in
   /// `run` blocks.
@@ -220,58 +252,27 @@ class Mocks {
   ///     .add(load_file("aws.tfmock.hcl").value())
   ///
   /// @throws Error for any other kind of document, or one that was loaded with errors.
-  Mocks& add(const Document& file) & TFPP_LIFETIMEBOUND;
+  template <class Self>
+  Self add(this Self&& me, const Document& file) {
+    detail::changeable<Mocks>(me).add_file(file);
+    return me;
+  }
 
   /// @cond
-  // Generated by scripts/generate/twins.py from the setters above. Do not edit.
-  // clang-format off
-  TFPP_BY_VALUE Mocks data(std::string_view pattern, const Object& attributes, TFPP_WHERE) &&
-    { return static_cast<Mocks&&>(this->data(pattern, attributes, where)); }
-  template <std::invocable<const MockedInstance&> F>
-  TFPP_BY_VALUE Mocks data(std::string_view pattern, F compute, TFPP_WHERE) &&
-    { return static_cast<Mocks&&>(this->data(pattern, static_cast<F&&>(compute), where)); }
-  TFPP_USAGE("expected data(string_view pattern, Object attributes) or data(string_view pattern,"
-             " compute), on an object that is not const")
-  Mocks& data(...) const TFPP_REFUSED;
-  TFPP_BY_VALUE Mocks resource(std::string_view pattern, const Object& attributes, TFPP_WHERE) &&
-    { return static_cast<Mocks&&>(this->resource(pattern, attributes, where)); }
-  template <std::invocable<const MockedInstance&> F>
-  TFPP_BY_VALUE Mocks resource(std::string_view pattern, F compute, TFPP_WHERE) &&
-    { return static_cast<Mocks&&>(this->resource(pattern, static_cast<F&&>(compute), where)); }
-  TFPP_USAGE("expected resource(string_view pattern, Object attributes) or resource(string_view "
-             "pattern, compute), on an object that is not const")
-  Mocks& resource(...) const TFPP_REFUSED;
-  TFPP_BY_VALUE Mocks module(std::string_view pattern, const Object& outputs, TFPP_WHERE) &&
-    { return static_cast<Mocks&&>(this->module(pattern, outputs, where)); }
-  TFPP_USAGE("expected module(string_view pattern, Object outputs), on an object that is not "
-             "const")
-  Mocks& module(...) const TFPP_REFUSED;
-  TFPP_BY_VALUE Mocks function(std::string_view name, const ValueView& result, TFPP_WHERE) &&
-    { return static_cast<Mocks&&>(this->function(name, result, where)); }
-  TFPP_BY_VALUE Mocks function(std::string_view name, const List<>& arguments, const ValueView&
-      result, TFPP_WHERE) &&
-    { return static_cast<Mocks&&>(this->function(name, arguments, result, where)); }
-  TFPP_USAGE("expected function(string_view name, ValueView result) or function(string_view "
-             "name, List<> arguments, ValueView result), on an object that is not const")
-  Mocks& function(...) const TFPP_REFUSED;
-  TFPP_BY_VALUE Mocks optional() && { return static_cast<Mocks&&>(this->optional()); }
-  TFPP_USAGE("expected optional(), on an object that is not const")
-  Mocks& optional(...) const TFPP_REFUSED;
-  TFPP_BY_VALUE Mocks add(const BlockView& block) &&
-    { return static_cast<Mocks&&>(this->add(block)); }
-  TFPP_BY_VALUE Mocks add(const Document& file) &&
-    { return static_cast<Mocks&&>(this->add(file)); }
-  TFPP_USAGE("expected add(BlockView block) or add(Document file), on an object that is not "
-             "const")
-  Mocks& add(...) const TFPP_REFUSED;
-  // clang-format on
+  TFPP_USAGE("expected data(pattern, attributes) or data(pattern, function)")
+  void data(...) const TFPP_REFUSED;
+  TFPP_USAGE("expected resource(pattern, attributes) or resource(pattern, function)")
+  void resource(...) const TFPP_REFUSED;
   /// @endcond
 
  private:
   friend struct detail::Access;
+  void add_block(const BlockView& block);
+  void add_file(const Document& file);
+  void make_last_optional();
 
   /// Adds a mock that computes.
-  Mocks& add_mock(detail::Mock mock) TFPP_LIFETIMEBOUND;
+  void add_mock(detail::Mock mock);
   /// Returns the mocks in the order in which they were added.
   [[nodiscard]] const std::vector<detail::Mock>& all() const TFPP_LIFETIMEBOUND {
     alive_.check();

@@ -66,7 +66,6 @@ const Memo& stamp_folder(const FolderContent& folder, Stamp& stamp);
 }  // namespace detail
 
 /// The edits that roots, local modules and projects share with `Document`.
-template <class Derived>
 class FolderEdits {
  public:
   /// Calls `edit(B&)` for each block that matches `pattern`, in all configuration files, and
@@ -78,12 +77,13 @@ class FolderEdits {
   /// @throws Error like `Document::for_each`, if a copied file does not load, if an override
   ///   file has a matching block, or if `edit` moves one to another file before its turn. Nothing
   ///   is then changed.
-  template <class B, class F, detail::Included = detail::EditHeader>
-  std::size_t for_each(std::string_view pattern, F&& edit) {
+  template <class B, class Self, class F, detail::Included = detail::EditHeader>
+  std::size_t for_each(this Self&& me, std::string_view pattern, F&& edit) {
     std::size_t count = 0;
-    detail::Access::edit_modules(static_cast<Derived&>(*this), [&](detail::EditedModules& modules) {
-      count = detail::TypedEdit<B, F>{edit}.for_each(modules, pattern);
-    });
+    detail::Access::edit_modules(detail::changeable<std::remove_cvref_t<Self>>(me),
+                                 [&](detail::EditedModules& modules) {
+                                   count = detail::TypedEdit<B, F>{edit}.for_each(modules, pattern);
+                                 });
     return count;
   }
 };
@@ -92,8 +92,7 @@ class FolderEdits {
 /// `/` on every system. A name that is absolute, contains `..` or is already taken throws `Error`.
 ///
 ///     app.file("templates/motd.tftpl", "Hello, ${name}!\n").copy("policies", "src/policies");
-template <class Derived>
-class ProjectFolder : public FolderEdits<Derived> {
+class ProjectFolder : public FolderEdits {
  public:
   /// Returns the folder's path within the project, such as `modules/network`.
   [[nodiscard]] const std::string& path() const noexcept TFPP_LIFETIMEBOUND {
@@ -103,18 +102,17 @@ class ProjectFolder : public FolderEdits<Derived> {
   /// Adds blocks, documents and ranges of them to `main.tf.json`, and fails like `Document::add`.
   ///
   ///     network.add(vpc, Output("vpc_id").value(vpc.attr("id")));
-  template <class... Blocks>
-  Derived& add(Blocks&&... blocks) & TFPP_LIFETIMEBOUND {
-    builder_.check_changeable();
-    document().add(blocks...);
-    return self();
+  template <class Self, class... Blocks>
+  Self add(this Self&& me, Blocks&&... blocks) {
+    detail::changeable<ProjectFolder>(me).changed_document().add(blocks...);
+    return me;
   }
 
   /// Adds a comment at the top of `main.tf.json`, as in `root.comment("Generated.")`.
-  Derived& comment(std::string_view text) & TFPP_LIFETIMEBOUND {
-    builder_.check_changeable();
-    document().comment(text);
-    return self();
+  template <class Self>
+  Self comment(this Self&& me, std::string_view text) {
+    detail::changeable<ProjectFolder>(me).changed_document().comment(text);
+    return me;
   }
 
   /// Returns a document of the folder, and creates it if necessary. The name selects its kind and
@@ -138,15 +136,18 @@ class ProjectFolder : public FolderEdits<Derived> {
   ///     network.file("tests/smoke.tftest.json", tests);
   ///
   /// @throws Error if Terraform would not read this kind of document under that name.
-  Derived& file(std::string_view name, const Document& document) & TFPP_LIFETIMEBOUND {
-    builder_.insert(name, document);
-    return self();
+  template <class Self, detail::Given<Document> D>
+  Self file(this Self&& me, std::string_view name, D&& document) {
+    detail::changeable<ProjectFolder>(me).builder_.insert(name, document);
+    detail::mark_given(std::forward<D>(document), {});
+    return me;
   }
 
   /// Adds a file with the bytes of `text`: `app.file("templates/motd.tftpl", "Hello, ${name}!\n")`.
-  Derived& file(std::string_view name, std::string_view text) & TFPP_LIFETIMEBOUND {
-    builder_.add_file(name, text);
-    return self();
+  template <class Self>
+  Self file(this Self&& me, std::string_view name, std::string_view text) {
+    detail::changeable<ProjectFolder>(me).builder_.add_file(name, text);
+    return me;
   }
 
   /// Reads a file or a directory tree now, and adds a copy. Executable files remain executable, and
@@ -157,9 +158,10 @@ class ProjectFolder : public FolderEdits<Derived> {
   ///
   /// @param name The name of the copy, or `.` for the folder itself.
   /// @throws Error if `source` cannot be read, or is or contains a pipe or device.
-  Derived& copy(std::string_view name, const PathText& source) & TFPP_LIFETIMEBOUND {
-    builder_.copy(name, source, 0);
-    return self();
+  template <class Self>
+  Self copy(this Self&& me, std::string_view name, const PathText& source) {
+    detail::changeable<ProjectFolder>(me).builder_.copy(name, source, 0);
+    return me;
   }
 
   /// Returns the `module` block `name`, whose `source` leads from this folder to a local module.
@@ -182,36 +184,8 @@ class ProjectFolder : public FolderEdits<Derived> {
   }
 
   /// @cond
-  // Generated by scripts/generate/twins.py from the setters above. Do not edit.
-  // clang-format off
-  template <class... Blocks>
-  TFPP_BY_VALUE Derived add(Blocks&&... blocks) &&
-    { return static_cast<Derived&&>(this->add(static_cast<Blocks&&>(blocks)...)); }
-  TFPP_USAGE("expected add(blocks...), on an object that is not const")
-  Derived& add(...) const TFPP_REFUSED;
-  TFPP_BY_VALUE Derived comment(std::string_view text) &&
-    { return static_cast<Derived&&>(this->comment(text)); }
-  TFPP_USAGE("expected comment(string_view text), on an object that is not const")
-  Derived& comment(...) const TFPP_REFUSED;
-  TFPP_BY_VALUE Derived file(std::string_view name, const Document& document) &&
-    { return static_cast<Derived&&>(this->file(name, document)); }
-  template <detail::MarkableAs<Document> Given>
-  Derived& file(std::string_view name, Given& document) &
-    { return detail::with_marked(this->file(name, static_cast<const Given&>(document)), document,
-      "file"); }
-  template <detail::MarkableAs<Document> Given>
-  TFPP_BY_VALUE Derived file(std::string_view name, Given& document) &&
-    { return static_cast<Derived&&>(this->file(name, document)); }
-  TFPP_BY_VALUE Derived file(std::string_view name, std::string_view text) &&
-    { return static_cast<Derived&&>(this->file(name, text)); }
-  TFPP_USAGE("expected file(string_view name, Document document) or file(string_view name, "
-             "string_view text), on an object that is not const")
-  Derived& file(...) const TFPP_REFUSED;
-  TFPP_BY_VALUE Derived copy(std::string_view name, const PathText& source) &&
-    { return static_cast<Derived&&>(this->copy(name, source)); }
-  TFPP_USAGE("expected copy(string_view name, PathText source), on an object that is not const")
-  Derived& copy(...) const TFPP_REFUSED;
-  // clang-format on
+  TFPP_USAGE("expected file(name, document) or file(name, text)")
+  void file(...) const TFPP_REFUSED;
   /// @endcond
 
  protected:
@@ -225,8 +199,8 @@ class ProjectFolder : public FolderEdits<Derived> {
   friend void note_added(ProjectFolder& folder, const detail::Addition& /*addition*/) {
     folder.builder_.mark_added();
   }
-  template <class Folder>
-  friend Folder conform(const ProjectFolder<Folder>& folder, const Schemas& schemas);
+  template <std::derived_from<ProjectFolder> Folder>
+  friend Folder conform(const Folder& folder, const Schemas& schemas);
 
   /// Returns everything that has been added to the folder.
   [[nodiscard]] const detail::FolderContent& content() const { return builder_.content(); }
@@ -239,7 +213,10 @@ class ProjectFolder : public FolderEdits<Derived> {
     return detail::stamp_folder(content(), state);
   }
 
-  Derived& self() noexcept TFPP_LIFETIMEBOUND { return static_cast<Derived&>(*this); }
+  Document& changed_document() {
+    builder_.check_changeable();
+    return document();
+  }
   void link(Module& block, const LocalModule& module, const std::source_location& where);
 
   detail::FolderBuilder builder_;
@@ -248,9 +225,9 @@ class ProjectFolder : public FolderEdits<Derived> {
 /// Returns a copy of the root or local module `folder` that has `schemas`, as for a project.
 ///
 ///     const Root checked = conform(root, schemas);
-template <class Folder>
-Folder conform(const ProjectFolder<Folder>& folder, const Schemas& schemas) {
-  Folder out = static_cast<const Folder&>(folder);
+template <std::derived_from<ProjectFolder> Folder>
+Folder conform(const Folder& folder, const Schemas& schemas) {
+  Folder out = folder;
   detail::conform_folder(out.own_content(), schemas);
   return out;
 }
@@ -262,7 +239,7 @@ Folder conform(const ProjectFolder<Folder>& folder, const Schemas& schemas) {
 ///     const auto dns = LocalModule("modules/dns").copy(".", "third_party/dns");
 ///
 /// @see https://developer.hashicorp.com/terraform/language/modules/sources#local-paths
-class LocalModule : public ProjectFolder<LocalModule> {
+class LocalModule : public ProjectFolder {
  public:
   /// @param path A relative path within the project.
   /// @throws Error if the path is absolute or contains `..`.
@@ -270,32 +247,23 @@ class LocalModule : public ProjectFolder<LocalModule> {
                        const std::source_location& where = std::source_location::current())
       : ProjectFolder(path, where) {}
   /// Creates a module with `document` as its `main.tf.json`, and fails like the overload above.
-  LocalModule(std::string_view path, const Document& document,
+  template <detail::Given<Document> D>
+  LocalModule(std::string_view path, D&& document,
               const std::source_location& where = std::source_location::current())
       : ProjectFolder(path, where) {
-    file("main.tf.json", document);
+    file("main.tf.json", std::forward<D>(document));
   }
-  /// @cond
-  template <detail::MarkableAs<Document> Given>
-  LocalModule(std::string_view path, Given& document,
-              const std::source_location& where = std::source_location::current())
-      : ProjectFolder(path, where) {
-    file("main.tf.json", document);
-  }
-  /// @endcond
 };
 
-template <class Derived>
-Module ProjectFolder<Derived>::call(std::string_view name, const LocalModule& module,
-                                    const std::source_location& where) {
+inline Module ProjectFolder::call(std::string_view name, const LocalModule& module,
+                                  const std::source_location& where) {
   Module block(name, where);
   link(block, module, where);
   return block;
 }
 
-template <class Derived>
-void ProjectFolder<Derived>::link(Module& block, const LocalModule& module,
-                                  const std::source_location& where) {
+inline void ProjectFolder::link(Module& block, const LocalModule& module,
+                                const std::source_location& where) {
   builder_.link(block, detail::Access::content(module), where);
 }
 
@@ -304,7 +272,7 @@ void ProjectFolder<Derived>::link(Module& block, const LocalModule& module,
 ///     Root app("prod/app");
 ///     app.backend("s3", {{"bucket", "states"}, {"key", "app"}, {"region", "eu-west-1"}});
 ///     app.add(Resource("aws_subnet", "a").set("vpc_id", app.read(network).attr("vpc_id")));
-class Root : public ProjectFolder<Root> {
+class Root : public ProjectFolder {
  public:
   /// @param path A relative path within the project, or `.` for the project's own folder.
   /// @throws Error if the path is absolute or contains `..`.
@@ -318,46 +286,50 @@ class Root : public ProjectFolder<Root> {
   ///     app.backend("s3", {{"bucket", "states"}});  // "backend": {"s3": {"bucket": "states"}}
   ///
   /// @throws Error if that file already has a backend.
-  Root& backend(
-      std::string_view type, std::initializer_list<MemberView> settings,
-      const std::source_location& where = std::source_location::current()) & TFPP_LIFETIMEBOUND {
-    return add(Terraform(where).backend(type, settings, where));
+  template <class Self>
+  Self backend(this Self&& me, std::string_view type, std::initializer_list<MemberView> settings,
+               const std::source_location& where = std::source_location::current()) {
+    detail::changeable<Root>(me).add(Terraform(where).backend(type, settings, where));
+    return me;
   }
-  Root& backend(
-      std::string_view type, const Body& settings,
-      const std::source_location& where = std::source_location::current()) & TFPP_LIFETIMEBOUND {
-    return add(Terraform(where).backend(type, settings, where));
-  }
-  template <detail::BodySource X>
-  Root& backend(
-      std::string_view type, const X& settings,
-      const std::source_location& where = std::source_location::current()) & TFPP_LIFETIMEBOUND {
-    return add(Terraform(where).backend(type, settings, where));
+  template <class Self, detail::GivenBodies X = Body>
+  Self backend(this Self&& me, std::string_view type, X&& settings,
+               const std::source_location& where = std::source_location::current()) {
+    detail::changeable<Root>(me).add(
+        Terraform(where).backend(type, std::forward<X>(settings), where));
+    return me;
   }
 
   /// Like the overloads above, but takes typed `settings` from <tfpp/built_in.hpp>.
   ///
   ///     app.backend(built_in::backend::Local().path("app.tfstate"));
-  template <detail::GeneratedFrom<Body> Settings>
-  Root& backend(
-      const Settings& settings,
-      const std::source_location& where = std::source_location::current()) & TFPP_LIFETIMEBOUND {
-    return add(Terraform(where).backend(settings, where));
+  template <class Self, detail::GeneratedFrom<Body> Settings>
+  Self backend(this Self&& me, Settings&& settings,
+               const std::source_location& where = std::source_location::current()) {
+    detail::changeable<Root>(me).add(
+        Terraform(where).backend(std::forward<Settings>(settings), where));
+    return me;
   }
 
   /// Says that `terraform init -backend-config`, or a workspace, decides where this root's state
   /// is. Another root with the same backend settings is then a warning, and not an error.
   ///
   ///     app.backend("gcs", {{"bucket", "states"}}).partial_backend();
-  Root& partial_backend() & TFPP_LIFETIMEBOUND;
+  template <class Self>
+  Self partial_backend(this Self&& me) {
+    detail::changeable<Root>(me).note_partial_backend();
+    return me;
+  }
 
   /// Adds `terraform.tfvars.json`, which Terraform loads automatically.
   ///
   ///     app.values({{"env", "prod"}});
   ///
   /// @throws Error if the root already has that file.
-  Root& values(const VariableValues& values) & TFPP_LIFETIMEBOUND {
-    return file("terraform.tfvars.json", values);
+  template <class Self, detail::Given<VariableValues> D = VariableValues>
+  Self values(this Self&& me, D&& values) {
+    detail::changeable<Root>(me).file("terraform.tfvars.json", std::forward<D>(values));
+    return me;
   }
 
   /// Adds `tests` as a test file called `name`.
@@ -365,7 +337,12 @@ class Root : public ProjectFolder<Root> {
   ///     app.test("smoke", tests);  // tests/smoke.tftest.json
   ///
   /// @throws Error if the root already has that file.
-  Root& test(std::string_view name, const TestFile& tests) & TFPP_LIFETIMEBOUND;
+  template <class Self, detail::Given<TestFile> D = TestFile>
+  Self test(this Self&& me, std::string_view name, D&& tests) {
+    detail::changeable<Root>(me).file(detail::joined({"tests/", name, file_suffix_of_tests}),
+                                      std::forward<D>(tests));
+    return me;
+  }
 
   /// Returns the outputs of another root, which must then be applied first. The project writes one
   /// `terraform_remote_state` block for it, from the backend that `other` has in the project,
@@ -387,73 +364,13 @@ class Root : public ProjectFolder<Root> {
                           const std::source_location& where = std::source_location::current());
 
   /// @cond
-  // Generated by scripts/generate/twins.py from the setters above. Do not edit.
-  // clang-format off
-  TFPP_BY_VALUE Root backend(std::string_view type, std::initializer_list<MemberView> settings,
-      TFPP_WHERE) &&
-    { return static_cast<Root&&>(this->backend(type, settings, where)); }
-  TFPP_BY_VALUE Root backend(std::string_view type, const Body& settings, TFPP_WHERE) &&
-    { return static_cast<Root&&>(this->backend(type, settings, where)); }
-  template <detail::MarkableAs<Body> Given>
-  Root& backend(std::string_view type, Given& settings, TFPP_WHERE) &
-    { return detail::with_marked(this->backend(type, static_cast<const Given&>(settings), where),
-      settings, "backend", where); }
-  template <detail::MarkableAs<Body> Given>
-  TFPP_BY_VALUE Root backend(std::string_view type, Given& settings, TFPP_WHERE) &&
-    { return static_cast<Root&&>(this->backend(type, settings, where)); }
-  template <detail::BodySource X>
-  TFPP_BY_VALUE Root backend(std::string_view type, const X& settings, TFPP_WHERE) &&
-    { return static_cast<Root&&>(this->backend(type, settings, where)); }
-  template <detail::Markable X> requires(detail::BodySource<X>)
-  Root& backend(std::string_view type, X& settings, TFPP_WHERE) &
-    { return detail::with_marked(this->backend(type, static_cast<const X&>(settings), where),
-      settings, "backend", where); }
-  template <detail::Markable X> requires(detail::BodySource<X>)
-  TFPP_BY_VALUE Root backend(std::string_view type, X& settings, TFPP_WHERE) &&
-    { return static_cast<Root&&>(this->backend(type, settings, where)); }
-  template <detail::GeneratedFrom<Body> Settings>
-  TFPP_BY_VALUE Root backend(const Settings& settings, TFPP_WHERE) &&
-    { return static_cast<Root&&>(this->backend(settings, where)); }
-  template <detail::Markable Settings> requires(detail::GeneratedFrom<Settings, Body>)
-  Root& backend(Settings& settings, TFPP_WHERE) &
-    { return detail::with_marked(this->backend(static_cast<const Settings&>(settings), where),
-      settings, "backend", where); }
-  template <detail::Markable Settings> requires(detail::GeneratedFrom<Settings, Body>)
-  TFPP_BY_VALUE Root backend(Settings& settings, TFPP_WHERE) &&
-    { return static_cast<Root&&>(this->backend(settings, where)); }
-  TFPP_USAGE("expected backend(string_view type, {settings}) or backend(string_view type, Body "
-             "settings) or backend(string_view type, settings) or backend(settings), on an "
-             "object that is not const")
-  Root& backend(...) const TFPP_REFUSED;
-  TFPP_BY_VALUE Root partial_backend() && { return static_cast<Root&&>(this->partial_backend()); }
-  TFPP_USAGE("expected partial_backend(), on an object that is not const")
-  Root& partial_backend(...) const TFPP_REFUSED;
-  TFPP_BY_VALUE Root values(const VariableValues& values) &&
-    { return static_cast<Root&&>(this->values(values)); }
-  template <detail::MarkableAs<VariableValues> Given>
-  Root& values(Given& values) &
-    { return detail::with_marked(this->values(static_cast<const Given&>(values)), values, "values");
-      }
-  template <detail::MarkableAs<VariableValues> Given>
-  TFPP_BY_VALUE Root values(Given& values) &&
-    { return static_cast<Root&&>(this->values(values)); }
-  TFPP_USAGE("expected values(VariableValues values), on an object that is not const")
-  Root& values(...) const TFPP_REFUSED;
-  TFPP_BY_VALUE Root test(std::string_view name, const TestFile& tests) &&
-    { return static_cast<Root&&>(this->test(name, tests)); }
-  template <detail::MarkableAs<TestFile> Given>
-  Root& test(std::string_view name, Given& tests) &
-    { return detail::with_marked(this->test(name, static_cast<const Given&>(tests)), tests, "test");
-      }
-  template <detail::MarkableAs<TestFile> Given>
-  TFPP_BY_VALUE Root test(std::string_view name, Given& tests) &&
-    { return static_cast<Root&&>(this->test(name, tests)); }
-  TFPP_USAGE("expected test(string_view name, TestFile tests), on an object that is not const")
-  Root& test(...) const TFPP_REFUSED;
-  // clang-format on
+  TFPP_USAGE(
+      "expected backend(type, settings), or backend(settings) with a class of built_in::backend")
+  void backend(...) const TFPP_REFUSED;
   /// @endcond
 
  private:
+  void note_partial_backend();
   static constexpr std::string_view file_suffix_of_tests = detail::file_suffix(FileKind::test);
 };
 

@@ -299,7 +299,7 @@ struct ReadOnly {
 /// Stores `argument` in `owner` and returns `owner`. Implements a setter.
 template <class Owner>
 Owner& store(Owner& owner, const detail::PendingArgument& argument) {
-  argument.store_in(owner.untyped());
+  argument.store_in(detail::changeable<std::remove_const_t<Owner>>(owner).untyped());
   return owner;
 }
 
@@ -307,7 +307,7 @@ Owner& store(Owner& owner, const detail::PendingArgument& argument) {
 template <class Owner, class Pending>
 Owner& store(Owner& owner, std::string_view key, Pending& entry) {
   entry.set_key(key);
-  entry.store_in(owner.untyped());
+  entry.store_in(detail::changeable<std::remove_const_t<Owner>>(owner).untyped());
   return owner;
 }
 

@@ -142,13 +142,11 @@ class Blocks : public detail::PendingBlocks {
 
   template <class R>
   void take_range(const R& range, Location where) {
-    // A view such as `std::views::filter` cannot be iterated when const.
-    std::conditional_t<detail::ChangingRange<R>, R, const R&> blocks = range;
-    for (const auto& block : blocks) {
+    for (const auto& block : detail::to_iterate(range)) {
       if constexpr (has(labeled) && detail::KeyedRange<R>) {
         if constexpr (!std::derived_from<detail::MappedOf<R>, C> || detail::Hashed<R>)
           not_a_block<Name, C, R>();
-        take(block.first, block.second);
+        take(detail::pair_key(block), detail::pair_value(block));
       } else {
         take_blocks(block, where);
       }
@@ -160,7 +158,7 @@ class Blocks : public detail::PendingBlocks {
 /// Stores `blocks` in `owner` and returns `owner`. Implements a setter.
 template <class Owner>
 Owner& store(Owner& owner, const detail::PendingBlocks& blocks) {
-  blocks.store_in(owner.untyped());
+  blocks.store_in(detail::changeable<std::remove_const_t<Owner>>(owner).untyped());
   return owner;
 }
 

@@ -105,8 +105,7 @@ struct Object {
   static constexpr KnownType type = types::any_object;
 };
 
-/// An object that the generated class `R` refers to. `R` is a specialization rather than a
-/// template, because g++ 12 takes quadratic time in the number of template template arguments.
+/// An object that the generated class `R` refers to.
 template <class R>
 struct Attributes {
   static constexpr KnownType type = types::any_object;
@@ -133,35 +132,35 @@ class Argument;
 
 template <const char* Name, class Expected, class Found>
 TFPP_UNAVAILABLE("Terraform cannot convert this value to the argument's type")
-void wrong_type() TFPP_OR_DELETED;
+void wrong_type();
 template <const char* Name>
 TFPP_UNAVAILABLE(
     "this argument is required; pass it to the constructor, in alphabetical order; for an empty "
     "value, write List{} or Object{}")
-void missing() TFPP_OR_DELETED;
+void missing();
 template <const char* Name>
 TFPP_UNAVAILABLE("a required argument cannot be null or optional")
-void not_nullable() TFPP_OR_DELETED;
+void not_nullable();
 template <const char* Name>
 TFPP_UNAVAILABLE("this attribute is read-only and cannot be set")
-void read_only() TFPP_OR_DELETED;
+void read_only();
 template <const char* Name, class Expected, class Found>
 TFPP_UNAVAILABLE(
     "expected the nested class, a function such as [](auto& it) { it.name(x); }, or "
     "dynamic_blocks(...); only required arguments go in braces")
-void not_a_block() TFPP_OR_DELETED;
+void not_a_block();
 template <const char* Name>
 TFPP_UNAVAILABLE("at most one such block is allowed")
-void too_many() TFPP_OR_DELETED;
+void too_many();
 template <const char* Name>
 TFPP_UNAVAILABLE("these blocks form a map; pass a key before the block")
-void needs_key() TFPP_OR_DELETED;
+void needs_key();
 template <const char* Name>
 TFPP_UNAVAILABLE("take the parameter by reference: [](auto& block) { ... }")
-void fills_a_copy() TFPP_OR_DELETED;
+void fills_a_copy();
 template <const char* Name>
 TFPP_UNAVAILABLE("omit the braces, or write {{key, value}} for a map, or List{a, b} for objects")
-void not_a_list() TFPP_OR_DELETED;
+void not_a_list();
 /// @endcond
 
 }  // namespace typed

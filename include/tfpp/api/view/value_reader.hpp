@@ -419,10 +419,10 @@ T ValueReader::as() const {
       out.insert(out.end(), element.as<typename T::value_type>());
     return out;
   } else {
-    static_assert(detail::GrowingList<T>,
-                  "a value can be read as bool, an integer, float, double, std::string, Expr, "
-                  "Value, Object, List<>, Type, or a std::vector or std::map of these; include "
-                  "<tfpp/structs.hpp> for structs, enums and optionals");
+    static_assert(detail::is_value<T>,
+                  "this type cannot be read: define T read_value(const tfpp::ValueReader&, "
+                  "std::type_identity<T>) in its namespace, or in tfpp for a type of the standard "
+                  "library; a plain struct, an enum or an optional needs only <tfpp/structs.hpp>");
   }
 }
 

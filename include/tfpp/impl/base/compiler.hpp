@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-// Every builtin, attribute and extension of a compiler stands here, beside its form in standard
-// C++. Other compilers get that form, and TFPP_STANDARD_ONLY forces it.
+// Every builtin, attribute and extension of g++ and clang that tfpp uses stands here.
 
-#if (__cplusplus < 202302L && (!defined(_MSVC_LANG) || _MSVC_LANG < 202302L)) || \
-    (defined(__GNUC__) && !defined(__clang__) && __GNUC__ < 16)
+#if __cplusplus < 202302L || (!defined(__clang__) && __GNUC__ < 16)
 #error "tfpp needs C++23: compile with -std=c++23, and with g++ 16, clang 22 or newer"
 // A missing file stops the compiler, which would otherwise print hundreds of errors.
 #include <tfpp cannot be compiled; see the error above>
@@ -13,36 +11,13 @@
 
 #include <cstdint>
 
-#if (defined(__GNUC__) || defined(__clang__)) && !defined(TFPP_STANDARD_ONLY)
-#define TFPP_HAS_EXTENSIONS
-#else
-#include <atomic>
-#include <bit>
-#include <cmath>
-#include <source_location>
-#include <type_traits>
-#endif
+// Warnings.
 
-// Warnings. They do not change the program, so TFPP_STANDARD_ONLY keeps them.
-
-#if defined(__GNUC__) || defined(__clang__)
 #define TFPP_PRAGMA(text) _Pragma(#text)
-#else
-#define TFPP_PRAGMA(text)
-#endif
 #define TFPP_SAVE_WARNINGS TFPP_PRAGMA(GCC diagnostic push)
 #define TFPP_RESTORE_WARNINGS TFPP_PRAGMA(GCC diagnostic pop)
 #define TFPP_IGNORE_WARNING(name) TFPP_PRAGMA(GCC diagnostic ignored name)
-// Microsoft deprecates functions such as `strerror`, and a new Visual Studio project makes that an
-// error. These macros enclose the calls.
-#ifdef _MSC_VER
-#define TFPP_BEGIN_C_CALLS __pragma(warning(push)) __pragma(warning(disable : 4996))
-#define TFPP_END_C_CALLS __pragma(warning(pop))
-#else
-#define TFPP_BEGIN_C_CALLS
-#define TFPP_END_C_CALLS
-#endif
-#if defined(__GNUC__) && !defined(__clang__)
+#ifndef __clang__
 #define TFPP_IGNORE_DANGLING_REFERENCES TFPP_IGNORE_WARNING("-Wdangling-reference")
 #else
 #define TFPP_IGNORE_DANGLING_REFERENCES
@@ -50,7 +25,6 @@
 
 // Attributes.
 
-#ifdef TFPP_HAS_EXTENSIONS
 #define TFPP_NOINLINE [[gnu::noinline]]
 #define TFPP_COLD [[gnu::cold]]
 #define TFPP_FLATTEN [[gnu::flatten]]
@@ -58,12 +32,10 @@
 /// Lets a program link a definition twice.
 #define TFPP_WEAK [[gnu::weak]]
 #define TFPP_INLINE_EVEN_UNOPTIMIZED [[gnu::always_inline]]
-/// These enclose the declaration of a function whose call is an error with this message. Inside
-/// one macro, the declaration would make g++ list all the headers that lead to that macro.
+/// Starts the declaration of a function whose call is an error with this message.
 #define TFPP_UNAVAILABLE(message) __attribute__((unavailable(message)))
-#define TFPP_OR_DELETED
-/// Starts the definition of a function that runs before `main`; with extensions, also before the
-/// constructors of global variables.
+/// Starts the definition of a function that runs before `main` and the constructors of global
+/// variables.
 #define TFPP_AT_START(name) [[gnu::constructor(101)]] static void name()
 /// The signature of the enclosing function, with its template arguments.
 #define TFPP_SIGNATURE __PRETTY_FUNCTION__
@@ -76,30 +48,6 @@
 /// Keeps the last store into a variable, which clang drops at the end of its life even if it is
 /// volatile.
 #define TFPP_KEEP_STORE(variable) __asm__ volatile("" : : "m"(variable))
-#else
-#define TFPP_NOINLINE
-#define TFPP_COLD
-#define TFPP_FLATTEN
-#define TFPP_USED [[maybe_unused]]
-#define TFPP_WEAK
-#define TFPP_INLINE_EVEN_UNOPTIMIZED
-#define TFPP_UNAVAILABLE(message)
-#define TFPP_OR_DELETED = delete
-#define TFPP_AT_START(name)                                       \
-  static void name();                                             \
-  [[maybe_unused]] static const bool name##_ran = (name(), true); \
-  static void name()
-#ifdef _MSC_VER
-#define TFPP_SIGNATURE __FUNCSIG__
-#else
-#define TFPP_SIGNATURE std::source_location::current().function_name()
-#endif
-#define TFPP_MATH(name) std::name
-#define TFPP_IS(trait, ...) std::is_##trait##_v<__VA_ARGS__>
-#define TFPP_HIDE_VALUE(variable) \
-  (variable) = static_cast<const volatile decltype(variable)&>(variable)
-#define TFPP_KEEP_STORE(variable) static_cast<void>(0)
-#endif
 
 /// Marks a function of a hot path that the optimizer must inline. Without optimization, inlining
 /// would only slow down the compiler.
@@ -119,7 +67,7 @@
 #define TFPP_RARE_STEP TFPP_INLINE_EVEN_UNOPTIMIZED
 #endif
 
-#if defined(TFPP_HAS_EXTENSIONS) && !defined(_WIN32)
+#ifndef _WIN32
 /// Marks what the shared libraries of a program should have once, whatever their visibility.
 #define TFPP_VISIBLE [[gnu::visibility("default")]]
 /// Marks a function that initializes a static variable at run time. A version script for `tfpp::*`
@@ -130,7 +78,7 @@
 #define TFPP_HIDDEN
 #endif
 
-#if defined(TFPP_HAS_EXTENSIONS) && defined(__clang__)
+#ifdef __clang__
 /// Marks a parameter, or `*this`, that the return value refers to. Clang warns if the result
 /// outlives it. Repeat it on a definition outside the class. Do not mark a result that can outlive
 /// the object, because the object is a handle or shares its data with its copies.
@@ -144,7 +92,7 @@
   __VA_ARGS__
 /// These enclose a declaration as `TFPP_MISTAKE` does, without g++'s notes about the macro.
 #define TFPP_REMEDY(text) TFPP_UNAVAILABLE(text)
-#define TFPP_REFUSED TFPP_OR_DELETED
+#define TFPP_REFUSED
 /// Replaces `TFPP_REMEDY` on the overload that takes every wrong call of a setter. Unlike
 /// `unavailable`, this attribute stops clang before it complains about the ellipsis.
 #define TFPP_USAGE(text)              \
@@ -164,12 +112,6 @@
 #define TFPP_USAGE TFPP_REMEDY
 #endif
 
-/// Starts the twin of a setter, which returns a temporary by value. Inlining it would slow down the
-/// compiler.
-#define TFPP_BY_VALUE [[nodiscard]] TFPP_NOINLINE
-/// The last parameter of such a twin, which is the caller's line.
-#define TFPP_WHERE std::source_location where = std::source_location::current()
-
 /// Whether a `consteval` call in a member's default initializer is evaluated again at each use.
 #ifdef __clang__
 #define TFPP_REEVALUATES_INITIALIZERS true
@@ -178,7 +120,7 @@
 #endif
 
 /// Like `TFPP_USED`, but `--gc-sections` keeps the variable too. Old linkers make g++ warn of it.
-#if defined(TFPP_HAS_EXTENSIONS) && defined(__ELF__)
+#ifdef __ELF__
 #define TFPP_RETAINED [[gnu::used, gnu::retain]]
 #else
 #define TFPP_RETAINED TFPP_USED
@@ -188,7 +130,7 @@
 #define TFPP_WIN32(...) __declspec(dllimport) __VA_ARGS__ __stdcall
 
 // Code that uses vectors also has a loop over single bytes.
-#if defined(TFPP_HAS_EXTENSIONS) && defined(__SSE2__)
+#ifdef __SSE2__
 #define TFPP_HAS_VECTORS
 #define TFPP_VECTOR16 [[gnu::vector_size(16)]]
 #define TFPP_TOP_BITS(chars) __builtin_ia32_pmovmskb128(chars)
@@ -201,13 +143,10 @@ struct Remedy {
   char text[208];
 };
 
-// These spare the headers <atomic> and <bit>. In order, they:
+// These spare the header <atomic>. In order, they:
 // - count a new owner; count one less, and return the count before; set bits; read; write;
-// - return the index of the lowest set bit, and the number of bits up to the highest;
 // - store a sum or a product unless it overflows, and return whether it does;
 // - return how far the stack has grown, even if a sanitizer keeps variables elsewhere.
-
-#ifdef TFPP_HAS_EXTENSIONS
 
 #define TFPP_ATOMIC_ADD(count, more) __atomic_add_fetch(&(count), more, __ATOMIC_RELAXED)
 #define TFPP_ATOMIC_TAKE(count, less) __atomic_fetch_sub(&(count), less, __ATOMIC_ACQ_REL)
@@ -215,8 +154,6 @@ struct Remedy {
 #define TFPP_ATOMIC_SWAP(variable, value) __atomic_exchange_n(&(variable), value, __ATOMIC_RELAXED)
 #define TFPP_ATOMIC_LOAD(variable) __atomic_load_n(&(variable), __ATOMIC_ACQUIRE)
 #define TFPP_ATOMIC_STORE(variable, value) __atomic_store_n(&(variable), value, __ATOMIC_RELEASE)
-#define TFPP_LOWEST_BIT(word) __builtin_ctzll(word)
-#define TFPP_BIT_WIDTH(word) (64 - __builtin_clzll(word))
 #define TFPP_ADD_OVERFLOWS(a, b, result) __builtin_add_overflow(a, b, &(result))
 #define TFPP_MULTIPLY_OVERFLOWS(a, b, result) __builtin_mul_overflow(a, b, &(result))
 
@@ -224,57 +161,17 @@ inline std::uintptr_t stack_position() noexcept {
   return reinterpret_cast<std::uintptr_t>(__builtin_frame_address(0));
 }
 
-#else
-
-template <class T>
-std::atomic_ref<T> atomic_of(const T& variable) noexcept {
-  return std::atomic_ref<T>(const_cast<T&>(variable));
-}
-constexpr bool add_overflows(std::int64_t a, std::int64_t b, std::int64_t& result) noexcept {
-  if (b < 0 ? a < INT64_MIN - b : a > INT64_MAX - b) return true;
-  result = a + b;
-  return false;
-}
-constexpr bool multiply_overflows(std::int64_t a, std::int64_t b, std::int64_t& result) noexcept {
-  if (a > 0 ? (b > 0 ? a > INT64_MAX / b : b < INT64_MIN / a)
-            : (b > 0 ? a < INT64_MIN / b : a != 0 && b < INT64_MAX / a))
-    return true;
-  result = a * b;
-  return false;
-}
-
-#define TFPP_ATOMIC_ADD(count, more) ::tfpp::detail::atomic_of(count).fetch_add(more)
-#define TFPP_ATOMIC_TAKE(count, less) ::tfpp::detail::atomic_of(count).fetch_sub(less)
-#define TFPP_ATOMIC_OR(flags, bits) ::tfpp::detail::atomic_of(flags).fetch_or(bits)
-#define TFPP_ATOMIC_SWAP(variable, value) ::tfpp::detail::atomic_of(variable).exchange(value)
-#define TFPP_ATOMIC_LOAD(variable) ::tfpp::detail::atomic_of(variable).load()
-#define TFPP_ATOMIC_STORE(variable, value) ::tfpp::detail::atomic_of(variable).store(value)
-#define TFPP_LOWEST_BIT(word) std::countr_zero(word)
-#define TFPP_BIT_WIDTH(word) (64 - std::countl_zero(word))
-#define TFPP_ADD_OVERFLOWS(a, b, result) ::tfpp::detail::add_overflows(a, b, result)
-#define TFPP_MULTIPLY_OVERFLOWS(a, b, result) ::tfpp::detail::multiply_overflows(a, b, result)
-
-inline std::uintptr_t stack_position() noexcept {
-  const volatile char here = 0;
-  return std::bit_cast<std::uintptr_t>(&here);
-}
-
-#endif
-
 /// Asks the processor to load `Lines` cache lines, starting `offset` bytes from `base`. The memory
 /// need not exist. A large document does not fit the cache, so waiting for memory is a major cost.
 ///
 /// g++ drops calls to a function that does nothing but prefetch, so force its inlining.
 template <unsigned Lines = 1>
-TFPP_ALWAYS_INLINE inline void prefetch([[maybe_unused]] const void* base,
-                                        [[maybe_unused]] std::intptr_t offset = 0) noexcept {
-#ifdef TFPP_HAS_EXTENSIONS
+TFPP_ALWAYS_INLINE inline void prefetch(const void* base, std::intptr_t offset = 0) noexcept {
   const std::uintptr_t first =
       reinterpret_cast<std::uintptr_t>(base) + static_cast<std::uintptr_t>(offset);
 #pragma GCC unroll 32
   for (std::uintptr_t line = 0; line < Lines; ++line)
     __builtin_prefetch(reinterpret_cast<const void*>(first + 64 * line));  // NOLINT(performance-*)
-#endif
 }
 
 }  // namespace tfpp::detail

@@ -17,6 +17,10 @@ namespace tfpp {
 TFPP_NOINLINE TFPP_INLINE Error::Error(const std::string& message)
     : std::runtime_error(detail::printable_error(message)) {}
 
+TFPP_INLINE Error::Error(const std::string& message, detail::Opaque diagnostics) : Error(message) {
+  diagnostics_.swap(diagnostics);
+}
+
 namespace detail {
 
 TFPP_NOINLINE TFPP_INLINE std::string joined(std::initializer_list<std::string_view> parts) {

@@ -119,7 +119,7 @@ class Digraph {
     }
     std::vector<Edge> out = {reached_by[first]};
     while (from_[out.back()] != first) out.push_back(reached_by[from_[out.back()]]);
-    std::reverse(out.begin(), out.end());
+    std::ranges::reverse(out);
     return out;
   }
 

@@ -14,19 +14,20 @@
 /// and the header that defines it also completes the tag type.
 namespace tfpp::detail {
 
-struct AccessHeader;     ///< Completed by access.hpp.
-struct ViewHeader;       ///< Completed by view/block_view.hpp, which access.hpp includes.
-struct BoostJsonHeader;  ///< Completed by json.hpp.
-struct EditHeader;       ///< Completed by edit.hpp.
-struct HclHeader;        ///< Completed by write_hcl.hpp.
-struct LoadHeader;       ///< Completed by load.hpp.
-struct RewriteHeader;    ///< Completed by rewrite.hpp.
-struct SaveHeader;       ///< Completed by save.hpp.
-struct SchemaHeader;     ///< Completed by schema.hpp.
-struct SourceMapHeader;  ///< Completed by source_map.hpp.
-struct StructsHeader;    ///< Completed by structs.hpp.
-struct TerraformHeader;  ///< Completed by terraform.hpp.
-struct TypedHeader;      ///< Completed by expr/typed.hpp, which expr.hpp includes.
+struct AccessHeader;      ///< Completed by access.hpp.
+struct ViewHeader;        ///< Completed by view/block_view.hpp, which access.hpp includes.
+struct BoostJsonHeader;   ///< Completed by json.hpp.
+struct DiagnosticHeader;  ///< Completed by diagnostic.hpp.
+struct EditHeader;        ///< Completed by edit.hpp.
+struct HclHeader;         ///< Completed by write_hcl.hpp.
+struct LoadHeader;        ///< Completed by load.hpp.
+struct RewriteHeader;     ///< Completed by rewrite.hpp.
+struct SaveHeader;        ///< Completed by save.hpp.
+struct SchemaHeader;      ///< Completed by schema.hpp.
+struct SourceMapHeader;   ///< Completed by source_map.hpp.
+struct StructsHeader;     ///< Completed by structs.hpp.
+struct TerraformHeader;   ///< Completed by terraform.hpp.
+struct TypedHeader;       ///< Completed by expr/typed.hpp, which expr.hpp includes.
 
 /// A class is instantiated during overload resolution, so its message comes before any error about
 /// an incomplete return type.
@@ -39,6 +40,7 @@ struct IncludeCheck : std::true_type {
   static_assert(!lacks<AccessHeader> && !lacks<ViewHeader>,
                 "include <tfpp/access.hpp> to read documents and blocks");
   static_assert(!lacks<BoostJsonHeader>, "include <tfpp/json.hpp> to convert to Boost.JSON");
+  static_assert(!lacks<DiagnosticHeader>, "include <tfpp/diagnostic.hpp> to read diagnostics");
   static_assert(!lacks<EditHeader>, "include <tfpp/edit.hpp> to edit documents and blocks");
   static_assert(!lacks<LoadHeader>, "include <tfpp/load.hpp> to load a document");
   static_assert(!lacks<RewriteHeader>, "include <tfpp/rewrite.hpp> to use Layout::as_loaded");

@@ -30,8 +30,6 @@ struct Access {
   bool has_other_names = false;
 };
 
-TFPP_BEGIN_C_CALLS
-
 inline const char* error_text(int error) { return std::strerror(error); }
 
 #ifdef _WIN32
@@ -381,8 +379,6 @@ inline void unmap(std::string_view bytes) noexcept {
 }
 
 #endif
-
-TFPP_END_C_CALLS
 
 /// Returns the offset of the last part of a path.
 inline std::size_t name_offset(std::string_view path) noexcept {

@@ -63,8 +63,7 @@ class ConfigurationCheck {
     const auto says_so = [](const Diagnostic& one) {
       return one.violates(rules::too_many_problems);
     };
-    if (has_dropped_problems_ && std::none_of(out.begin(), out.end(), says_so))
-      out.add(too_many_problems());
+    if (has_dropped_problems_ && std::ranges::none_of(out, says_so)) out.add(too_many_problems());
     return has_copies_ ? without_repeats(out) : out;
   }
 

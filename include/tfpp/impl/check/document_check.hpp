@@ -110,24 +110,37 @@ class DocumentCheck {
     found = with_lines(presented(found, target_), loaded.partial());
     const std::vector<ModuleFile> files{{source_.name, &document_}};
     if (options_.lint) found.add(enabled(lint_built(files, loaded.partial()), options_));
-    return with_mistakes(std::move(found), enabled(mistakes_in(files), options_), files);
+    return without_template_name(
+        with_mistakes(std::move(found), enabled(mistakes_in(files), options_), files));
   }
 
-  /// Returns the addresses of the blocks and local values that `render_template` has made.
-  [[nodiscard]] std::set<std::string> rendered_addresses() const {
-    std::set<std::string> addresses;
-    for (const BlockView& block : document_.blocks()) {
-      if (!is_rendered(node_of(block))) continue;
-      addresses.insert(block.address());
-      for (std::string& address : declared_by(node_of(block))) addresses.insert(std::move(address));
+  /// The lines of a rendered document are in no file, so they must not get the template's name.
+  [[nodiscard]] Diagnostics without_template_name(Diagnostics found) const {
+    const auto is_from_template = [&](const BlockView& block) {
+      const char* const file =
+          is_rendered(node_of(block)) ? loaded_file_of(node_of(block)) : nullptr;
+      return file != nullptr && file == source_.name;
+    };
+    if (source_.name.empty() || (found.empty() && found.notes().empty()) ||
+        std::ranges::none_of(document_.blocks(), is_from_template))
+      return found;
+    Diagnostics out;
+    for (Diagnostic& diagnostic : found.with_notes()) {
+      if (diagnostic.related && diagnostic.related->file == source_.name)
+        diagnostic.related->file.clear();
+      if (diagnostic.range.file == source_.name) {
+        diagnostic.range.file.clear();
+        diagnostic.detail += joined({diagnostic.detail.empty() ? "" : " ",
+                                     "The document was rendered from ", source_.name, "."});
+      }
+      out.add(std::move(diagnostic));
     }
-    return addresses;
+    return out;
   }
 
   /// Adds the C++ line for each block that this program built.
   [[nodiscard]] Diagnostics with_lines(Diagnostics found, const Document& loaded) const {
     if (found.empty() && found.notes().empty()) return found;
-    const std::set<std::string> rendered = rendered_addresses();
     std::optional<BuiltLines> lines;
     Diagnostics out;
     for (Diagnostic& diagnostic : found.with_notes()) {
@@ -135,10 +148,6 @@ class DocumentCheck {
       if (is_own && diagnostic.range.end.offset != 0) {
         if (!lines) lines.emplace(document_, loaded);
         lines->add_to(diagnostic);
-        if (!source_.name.empty() && rendered.contains(diagnostic.address))
-          diagnostic.detail +=
-              joined({diagnostic.detail.empty() ? "" : " ",
-                      "The line number refers to the rendered text, not to the template."});
       } else if (is_own && !diagnostic.address.empty()) {
         const BlockView block = document_.find(diagnostic.address);
         diagnostic.built_at = range_of_line(block.where());

@@ -28,7 +28,7 @@ inline std::string folder_of(const std::string& path) {
 /// Returns the path in a project to which a local `source` leads from the folder `from`.
 inline std::string called_folder(const std::string& from, std::string_view source) {
   std::string path = ModuleFolders::written_path_of(from, source);
-  std::replace(path.begin(), path.end(), '\\', '/');
+  std::ranges::replace(path, '\\', '/');
   if (path.ends_with('/')) path.pop_back();
   return path;
 }

@@ -36,9 +36,8 @@ class MinimumVersionSearch {
             " supports the configuration: ", missing_});
     }
     const std::vector<grammar::Version> versions = all_versions();
-    const auto first =
-        std::partition_point(versions.begin(), versions.end(),
-                             [&](const grammar::Version& version) { return !has_all(version); });
+    const auto first = std::ranges::partition_point(
+        versions, [&](const grammar::Version& version) { return !has_all(version); });
     return grammar::version_text(first == versions.end() ? versions.back() : *first);
   }
 

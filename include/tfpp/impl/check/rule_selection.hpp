@@ -37,8 +37,7 @@ class CustomRules {
 inline void check_names(const CheckOptions& options) {
   const auto check = [&](const std::string& id, std::string_view action) {
     const auto is_own = [&](const CheckRule& rule) { return rule.id == id; };
-    if (find_rule(id) != nullptr || std::any_of(options.rules.begin(), options.rules.end(), is_own))
-      return;
+    if (find_rule(id) != nullptr || std::ranges::any_of(options.rules, is_own)) return;
     const std::string nearby = CheckedModule::suggestion(id, [](const auto& consider) {
       for (const Rule& rule : all_rules) consider(rule.id);
     });

@@ -250,10 +250,9 @@ class Assembly {
     for (const auto& [path, document] : documents_) add(path);
     for (const auto& [path, content] : files_) add(path);
     for (const std::string& path : hand_written_->generated())
-      if (path.ends_with(moved_file)) add(path);
+      if (is_moved_file(path)) add(path);
     for (const auto& [path, content] : files_)
-      if (FileName(path).is_configuration() &&
-          (!content.source.empty() || path.ends_with(moved_file)))
+      if (FileName(path).is_configuration() && (!content.source.empty() || is_moved_file(path)))
         out.erase(folder_of(path));
     std::erase_if(out, [&](const std::string& folder) {
       const std::string path = path_in(folder, moved_file);

@@ -66,7 +66,7 @@ inline std::vector<std::string> sorted_entries(const std::string& directory) {
   std::vector<std::string> names;
   if (!system::for_each_entry(directory, [&](std::string_view name) { names.emplace_back(name); }))
     fail_file("copy", directory, errno);
-  std::sort(names.begin(), names.end());
+  std::ranges::sort(names);
   return names;
 }
 

@@ -24,6 +24,10 @@ inline constexpr std::string_view remote_state_file = "remote_state.tf.json";
 inline constexpr std::string_view shared_outputs_file = "shared_outputs.tf.json";
 inline constexpr std::string_view moved_scopes_file = "moved_scopes.tf.json";
 inline constexpr std::string_view moved_file = "moved.tf.json";
+/// Compares the whole name, because `removed.tf.json` ends alike.
+inline bool is_moved_file(std::string_view path) noexcept {
+  return path.substr(path.rfind('/') + 1) == moved_file;
+}
 inline constexpr std::string_view journal_file = ".tfpp-journal";
 /// A copy of a manifest with a merge conflict, which the save after the merge reads and removes.
 inline constexpr std::string_view merge_file = ".tfpp-merge";

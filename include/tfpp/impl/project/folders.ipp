@@ -120,14 +120,7 @@ TFPP_INLINE Document& FolderBuilder::insert(std::string_view name, Document adde
 
 }  // namespace detail
 
-TFPP_INLINE Root& Root::partial_backend() & TFPP_LIFETIMEBOUND {
-  own_content().has_partial_backend = true;
-  return *this;
-}
-
-TFPP_INLINE Root& Root::test(std::string_view name, const TestFile& tests) & TFPP_LIFETIMEBOUND {
-  return file(detail::joined({"tests/", name, file_suffix_of_tests}), tests);
-}
+TFPP_INLINE void Root::note_partial_backend() { own_content().has_partial_backend = true; }
 
 TFPP_INLINE Expr Root::read(const Root& other, const std::source_location& where) {
   own_content().reads.push_back({detail::Access::content(other).path, where});

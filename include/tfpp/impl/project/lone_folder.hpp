@@ -67,7 +67,7 @@ class LoneFolder {
     if (!diagnostic.violates(rules::unreadable_module)) return false;
     const std::string source =
         joined({text_in(module.find(diagnostic.address).get("source")), "/"});
-    return std::any_of(folder_.calls.begin(), folder_.calls.end(), [&](const FolderLink& call) {
+    return std::ranges::any_of(folder_.calls, [&](const FolderLink& call) {
       return ModuleFolders::written_path_of(folder_.path, source) ==
              ModuleFolders::written_path_of(call.path, "");
     });

@@ -32,31 +32,17 @@ TFPP_INLINE Project& Project::operator=(const Project& other) = default;
 TFPP_INLINE Project& Project::operator=(Project&& other) noexcept = default;
 TFPP_INLINE Project::~Project() = default;
 
-TFPP_INLINE Project& Project::file(std::string_view path,
-                                   std::string_view text) & TFPP_LIFETIMEBOUND {
-  own_.file(path, text);
-  return *this;
-}
-
-TFPP_INLINE Project& Project::copy(std::string_view path,
-                                   const PathText& source) & TFPP_LIFETIMEBOUND {
-  own_.copy(path, source);
-  return *this;
-}
-
-TFPP_INLINE Project& Project::laid_over(const PathText& folder) & TFPP_LIFETIMEBOUND {
+TFPP_INLINE void Project::set_folder(const PathText& folder) {
   if (folder.empty()) throw Error("laid_over needs a directory; write \".\" for the current one");
   own_.own_content().saved_in = folder;
   for (Root& root : roots_) locate(root.own_content());
   for (LocalModule& module : modules_) locate(module.own_content());
-  return *this;
 }
 
-TFPP_INLINE Project& Project::hand_back(std::string_view path) & TFPP_LIFETIMEBOUND {
+TFPP_INLINE void Project::add_handed_back(std::string_view path) {
   own_.own_content().handed_back.insert(path == "." ? "." : detail::checked_path(path));
   for (Root& root : roots_) locate(root.own_content());
   for (LocalModule& module : modules_) locate(module.own_content());
-  return *this;
 }
 
 TFPP_INLINE void Project::locate(detail::FolderContent& folder) const {
@@ -64,14 +50,13 @@ TFPP_INLINE void Project::locate(detail::FolderContent& folder) const {
   folder.saved_in = detail::Access::content(own_).saved_in;
 }
 
-TFPP_INLINE Project& Project::move_scope(std::string_view from, std::string_view to,
-                                         const std::source_location& where) & TFPP_LIFETIMEBOUND {
+TFPP_INLINE void Project::add_moved_scope(std::string_view from, std::string_view to,
+                                          const std::source_location& where) {
   if (!detail::text::is_identifier(from) || !detail::text::is_identifier(to) || from == to) {
     detail::fail({"cannot move the scope \"", from, "\" to \"", to,
                   "\": expected two different names, as Scope takes them"});
   }
   own_.own_content().moved_scopes.push_back({std::string(from), std::string(to), where});
-  return *this;
 }
 
 TFPP_INLINE void Project::add_folder(const Root& root) {

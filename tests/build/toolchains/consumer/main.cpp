@@ -8,7 +8,7 @@
 
 int main() {
   using namespace tfpp;
-  const auto env = Variable("env").type(types::string).default_value("dev");
+  const auto env = Variable("env").type(types::string).default_("dev");
   const auto web = Resource("terraform_data", "web")
                        .comment("Holds a name.")
                        .set("input", {{"name", tmpl("web-{}", env)}, {"note", "a ${literal}"}});

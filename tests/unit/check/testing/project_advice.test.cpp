@@ -114,7 +114,7 @@ BOOST_AUTO_TEST_CASE(advice_on_a_saved_project_does_not_hide_a_loss) {
 }
 
 BOOST_AUTO_TEST_CASE(a_moved_block_does_not_hide_a_loss) {
-  const Document before = Document().add(Variable("n").default_value(0), server().count(var("n")));
+  const Document before = Document().add(Variable("n").default_(0), server().count(var("n")));
   Document after = Document().add(Variable("n"), Resource("a_vm", "w").count(0));
   BOOST_TEST(says(keeps_addresses(before, after).message(), {"add a moved block"}));
   after.add(Moved("a_vm.v", "a_vm.w"));

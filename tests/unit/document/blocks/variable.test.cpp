@@ -130,10 +130,6 @@ BOOST_AUTO_TEST_CASE(suggests_similar_names) {
   BOOST_TEST(body_text(v().set("frobnicate", raw("${x}"))) == R"({"frobnicate":"${x}"})");
 }
 
-BOOST_AUTO_TEST_CASE(default_value_sets_the_default) {
-  BOOST_TEST(body_text(v().default_value("dev")) == R"({"default":"dev"})");
-}
-
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace blocks_variable_tests

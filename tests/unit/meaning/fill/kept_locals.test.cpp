@@ -80,10 +80,10 @@ BOOST_AUTO_TEST_CASE(a_value_may_refer_to_a_kept_local_value_unless_that_closes_
 }
 
 BOOST_AUTO_TEST_CASE(another_name_or_value_is_an_error) {
-  BOOST_TEST(rendered_hcl(with_names(""), {{"local.name", local("name")}}) ==
+  BOOST_TEST(rendered_hcl(with_names(""), {{"n", List{"a"}}, {"local.name", local("name")}}) ==
              "cannot keep local.name: the template has no such local value; did you mean "
              "\"local.names\"?");
-  BOOST_TEST(rendered_hcl(with_names(""), {{"local.names", List{"x"}}}) ==
+  BOOST_TEST(rendered_hcl(with_names(""), {{"n", List{"a"}}, {"local.names", List{"x"}}}) ==
              "cannot set local.names: a local value takes no value from the caller; pass "
              "local(\"names\") to keep it, or make it a variable");
 }

@@ -24,9 +24,9 @@ Document model() {
 
 BOOST_AUTO_TEST_SUITE(render_messages)
 
-BOOST_AUTO_TEST_CASE(check_says_that_a_line_is_one_of_the_rendered_text) {
+BOOST_AUTO_TEST_CASE(check_names_the_template_only_as_the_origin) {
   const std::string rendered = check(render_template(model(), {{"name", "a"}})).text();
-  BOOST_TEST(rendered.find("refers to the rendered text") != std::string::npos, rendered);
+  BOOST_TEST(rendered.find("was rendered from") != std::string::npos, rendered);
   Document mixed =
       load("output \"o\" { value = local.y }\nlocals { x = 1 }", {.name = "own.tf"}).value();
   mixed.add(render_template(model(), {{"name", "a"}}));

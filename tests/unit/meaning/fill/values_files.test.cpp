@@ -104,7 +104,8 @@ BOOST_AUTO_TEST_CASE(any_other_unknown_key_is_an_error) {
   BOOST_TEST(from_yaml("", "x-base: a\nv: a") ==
              "cannot fill var.x-base: the document does not declare it");
   BOOST_TEST(from_yaml("default = 1", "vv: &a a\nw: *a") ==
-             "cannot fill var.vv: the document does not declare it; did you mean \"v\"?");
+             "cannot fill var.vv: the document does not declare it; did you mean \"v\"?\n"
+             "cannot fill var.w: the document does not declare it");
 }
 
 BOOST_AUTO_TEST_CASE(a_file_of_comments_leaves_the_defaults) {

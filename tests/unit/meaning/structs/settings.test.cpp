@@ -226,7 +226,7 @@ BOOST_AUTO_TEST_CASE(depth_and_problems_are_bounded) {
   std::string text = "{";
   for (int i = 0; i < count; ++i) text += "\"k" + std::to_string(i) + "\": 1,\n";
   const std::string found = problems(text + "}");
-  BOOST_TEST(std::count(found.begin(), found.end(), '\n') == 100);
+  BOOST_TEST(std::ranges::count(found, '\n') == 100);
   BOOST_TEST(found.ends_with("more problems are not shown"));
 }
 

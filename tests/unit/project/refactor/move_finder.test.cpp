@@ -88,7 +88,7 @@ BOOST_AUTO_TEST_SUITE(refactor_move_finder)
 
 BOOST_AUTO_TEST_CASE(a_document_shares_the_variable_files_and_modules_of_a_directory) {
   const auto config = [](std::string_view name) {
-    return Document().add(Variable("env").default_value("dev"), Module(name).source("./m"),
+    return Document().add(Variable("env").default_("dev"), Module(name).source("./m"),
                           Resource("terraform_data", name).set("input", var("env")));
   };
   const ScratchDirectory folder;

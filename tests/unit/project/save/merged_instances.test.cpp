@@ -119,6 +119,18 @@ BOOST_AUTO_TEST_CASE(a_deleted_generated_file_hides_no_dropped_move) {
   settle(Project().add(root), {"prod:main.tf.json: the file is missing"});
 }
 
+BOOST_AUTO_TEST_CASE(a_file_of_removed_blocks_is_not_taken_for_the_recorded_moves) {
+  const auto version = [](const char* forgotten) {
+    return Project().add(
+        Root("prod")
+            .add(Resource("t_db", "db"))
+            .file("removed.tf.json", Document().add(Removed(forgotten).destroy(false))));
+  };
+  save(version("t_db.old"));
+  std::filesystem::remove(top.path() / "prod/removed.tf.json");
+  settle(version("t_db.other"), {"prod:removed.tf.json: the file is missing"});
+}
+
 BOOST_AUTO_TEST_CASE(both_objects_count_if_git_keeps_one_name_twice) {
   const auto numbered = [](const Texts& owners) {
     Root root("prod");

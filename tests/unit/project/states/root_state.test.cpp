@@ -330,8 +330,8 @@ BOOST_AUTO_TEST_CASE(a_file_of_settings_that_is_removed_or_damaged_is_reported) 
 }
 
 BOOST_AUTO_TEST_CASE(a_guard_takes_only_hand_written_files_from_a_saved_version) {
-  const Root root = Root("a").add(Variable("n").default_value(1),
-                                  Resource("terraform_data", "x").count(var("n")));
+  const Root root =
+      Root("a").add(Variable("n").default_(1), Resource("terraform_data", "x").count(var("n")));
   const std::string backend = "terraform {\nbackend local {}\n}";
   for (const auto& [path, text] :
        std::vector<std::array<std::string, 2>>{{"a/p.tfbackend", "path = \"p\""},
@@ -356,7 +356,7 @@ BOOST_AUTO_TEST_CASE(a_guard_takes_only_hand_written_files_from_a_saved_version)
 
 BOOST_AUTO_TEST_CASE(a_guard_sees_that_a_root_drops_its_values_or_changes_its_folder) {
   const auto counted = [](const char* path) {
-    return Root(path).add(Variable("n").default_value(1),
+    return Root(path).add(Variable("n").default_(1),
                           Resource("terraform_data", "x").count(var("n")));
   };
   const Root with_values = counted("a").file("terraform.tfvars", "n = 3");

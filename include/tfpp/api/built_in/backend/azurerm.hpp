@@ -54,333 +54,258 @@ struct Azurerm
 
   /// A key of the storage account to sign in with.
   /// Sensitive: Terraform hides the value in its output.
-  Azurerm& access_key(tf::Argument<names::access_key, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm access_key(tf::Argument<names::access_key, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ access_key(this Self_&& me, tf::Argument<names::access_key, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The service connection that an Azure DevOps pipeline signs in through.
-  Azurerm& ado_pipeline_service_connection_id(
-      tf::Argument<names::ado_pipeline_service_connection_id, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm ado_pipeline_service_connection_id(
-      tf::Argument<names::ado_pipeline_service_connection_id, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ ado_pipeline_service_connection_id(this Self_&& me, tf::Argument<names::ado_pipeline_service_connection_id, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The service connection that an Azure DevOps pipeline signs in through. Only in OpenTofu.
-  Azurerm& ado_service_connection_id(
-      tf::Argument<names::ado_service_connection_id, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm ado_service_connection_id(
-      tf::Argument<names::ado_service_connection_id, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ ado_service_connection_id(this Self_&& me, tf::Argument<names::ado_service_connection_id, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The service principal's PKCS#12 certificate and key, in Base64.
   /// Sensitive: Terraform hides the value in its output.
-  Azurerm& client_certificate(
-      tf::Argument<names::client_certificate, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm client_certificate(
-      tf::Argument<names::client_certificate, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ client_certificate(this Self_&& me, tf::Argument<names::client_certificate, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The password that unlocks the client certificate.
   /// Sensitive: Terraform hides the value in its output.
-  Azurerm& client_certificate_password(
-      tf::Argument<names::client_certificate_password, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm client_certificate_password(
-      tf::Argument<names::client_certificate_password, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ client_certificate_password(this Self_&& me, tf::Argument<names::client_certificate_password, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The file to read the service principal's certificate from.
-  Azurerm& client_certificate_path(
-      tf::Argument<names::client_certificate_path, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm client_certificate_path(
-      tf::Argument<names::client_certificate_path, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ client_certificate_path(this Self_&& me, tf::Argument<names::client_certificate_path, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The ID of the application or managed identity to sign in as.
-  Azurerm& client_id(tf::Argument<names::client_id, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm client_id(tf::Argument<names::client_id, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ client_id(this Self_&& me, tf::Argument<names::client_id, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The file to read the client ID from.
-  Azurerm& client_id_file_path(
-      tf::Argument<names::client_id_file_path, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm client_id_file_path(
-      tf::Argument<names::client_id_file_path, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ client_id_file_path(this Self_&& me, tf::Argument<names::client_id_file_path, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The secret that the service principal signs in with.
   /// Sensitive: Terraform hides the value in its output.
-  Azurerm& client_secret(
-      tf::Argument<names::client_secret, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm client_secret(tf::Argument<names::client_secret, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ client_secret(this Self_&& me, tf::Argument<names::client_secret, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The file to read the client secret from.
-  Azurerm& client_secret_file_path(
-      tf::Argument<names::client_secret_file_path, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm client_secret_file_path(
-      tf::Argument<names::client_secret_file_path, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ client_secret_file_path(this Self_&& me, tf::Argument<names::client_secret_file_path, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The container that holds the state.
   /// Required.
-  Azurerm& container_name(
-      tf::Argument<names::container_name, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm container_name(tf::Argument<names::container_name, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ container_name(this Self_&& me, tf::Argument<names::container_name, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Your own key for encrypting the blob, in Base64. Only in OpenTofu.
   /// Sensitive: Terraform hides the value in its output.
-  Azurerm& customer_provided_key(
-      tf::Argument<names::customer_provided_key, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm customer_provided_key(
-      tf::Argument<names::customer_provided_key, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ customer_provided_key(this Self_&& me, tf::Argument<names::customer_provided_key, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The encryption scope of the blob. Only in OpenTofu.
-  Azurerm& encryption_scope(
-      tf::Argument<names::encryption_scope, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm encryption_scope(
-      tf::Argument<names::encryption_scope, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ encryption_scope(this Self_&& me, tf::Argument<names::encryption_scope, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// An old endpoint override.
-  [[deprecated("Use msi_endpoint.")]] Azurerm& endpoint(
-      tf::Argument<names::endpoint, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[deprecated("Use msi_endpoint.")]] [[nodiscard]] Azurerm endpoint(
-      tf::Argument<names::endpoint, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  [[deprecated("Use msi_endpoint.")]] Self_ endpoint(this Self_&& me, tf::Argument<names::endpoint, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Which Azure cloud to use: public, usgovernment, or china.
-  Azurerm& environment(tf::Argument<names::environment, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm environment(tf::Argument<names::environment, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ environment(this Self_&& me, tf::Argument<names::environment, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The name of the blob that holds the state.
   /// Required.
-  Azurerm& key(tf::Argument<names::key, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm key(tf::Argument<names::key, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ key(this Self_&& me, tf::Argument<names::key, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Asks Azure for the account's blob URL rather than deriving it from the name.
-  Azurerm& lookup_blob_endpoint(
-      tf::Argument<names::lookup_blob_endpoint, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm lookup_blob_endpoint(
-      tf::Argument<names::lookup_blob_endpoint, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ lookup_blob_endpoint(this Self_&& me, tf::Argument<names::lookup_blob_endpoint, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The host that lists the endpoints of a custom Azure cloud.
-  Azurerm& metadata_host(
-      tf::Argument<names::metadata_host, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm metadata_host(tf::Argument<names::metadata_host, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ metadata_host(this Self_&& me, tf::Argument<names::metadata_host, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Overrides the URL that issues managed identity tokens.
-  Azurerm& msi_endpoint(tf::Argument<names::msi_endpoint, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm msi_endpoint(tf::Argument<names::msi_endpoint, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ msi_endpoint(this Self_&& me, tf::Argument<names::msi_endpoint, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The token that authorizes the call to oidc_request_url.
   /// Sensitive: Terraform hides the value in its output.
-  Azurerm& oidc_request_token(
-      tf::Argument<names::oidc_request_token, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm oidc_request_token(
-      tf::Argument<names::oidc_request_token, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ oidc_request_token(this Self_&& me, tf::Argument<names::oidc_request_token, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The URL that issues OpenID Connect tokens.
-  Azurerm& oidc_request_url(
-      tf::Argument<names::oidc_request_url, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm oidc_request_url(
-      tf::Argument<names::oidc_request_url, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ oidc_request_url(this Self_&& me, tf::Argument<names::oidc_request_url, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// An OpenID Connect token to sign in with.
   /// Sensitive: Terraform hides the value in its output.
-  Azurerm& oidc_token(tf::Argument<names::oidc_token, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm oidc_token(tf::Argument<names::oidc_token, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ oidc_token(this Self_&& me, tf::Argument<names::oidc_token, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The file to read the OpenID Connect token from.
-  Azurerm& oidc_token_file_path(
-      tf::Argument<names::oidc_token_file_path, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm oidc_token_file_path(
-      tf::Argument<names::oidc_token_file_path, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ oidc_token_file_path(this Self_&& me, tf::Argument<names::oidc_token_file_path, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The resource group the storage account belongs to.
-  Azurerm& resource_group_name(
-      tf::Argument<names::resource_group_name, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm resource_group_name(
-      tf::Argument<names::resource_group_name, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ resource_group_name(this Self_&& me, tf::Argument<names::resource_group_name, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// A shared access signature to sign in with.
   /// Sensitive: Terraform hides the value in its output.
-  Azurerm& sas_token(tf::Argument<names::sas_token, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm sas_token(tf::Argument<names::sas_token, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ sas_token(this Self_&& me, tf::Argument<names::sas_token, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Takes a snapshot of the blob before overwriting it.
-  Azurerm& snapshot(tf::Argument<names::snapshot, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm snapshot(tf::Argument<names::snapshot, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ snapshot(this Self_&& me, tf::Argument<names::snapshot, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The storage account that holds the container.
   /// Required.
-  Azurerm& storage_account_name(
-      tf::Argument<names::storage_account_name, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm storage_account_name(
-      tf::Argument<names::storage_account_name, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ storage_account_name(this Self_&& me, tf::Argument<names::storage_account_name, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The subscription that owns the storage account.
-  Azurerm& subscription_id(
-      tf::Argument<names::subscription_id, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm subscription_id(tf::Argument<names::subscription_id, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ subscription_id(this Self_&& me, tf::Argument<names::subscription_id, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The Microsoft Entra tenant to sign in to.
-  Azurerm& tenant_id(tf::Argument<names::tenant_id, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm tenant_id(tf::Argument<names::tenant_id, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ tenant_id(this Self_&& me, tf::Argument<names::tenant_id, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// How many seconds to wait for Azure. Only in OpenTofu.
-  Azurerm& timeout_seconds(
-      tf::Argument<names::timeout_seconds, tf::Number> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm timeout_seconds(tf::Argument<names::timeout_seconds, tf::Number> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ timeout_seconds(this Self_&& me, tf::Argument<names::timeout_seconds, tf::Number> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Permits signing in with an AKS workload identity.
-  Azurerm& use_aks_workload_identity(
-      tf::Argument<names::use_aks_workload_identity, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm use_aks_workload_identity(
-      tf::Argument<names::use_aks_workload_identity, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ use_aks_workload_identity(this Self_&& me, tf::Argument<names::use_aks_workload_identity, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Reaches the blob with Microsoft Entra ID rather than an account key.
-  Azurerm& use_azuread_auth(
-      tf::Argument<names::use_azuread_auth, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm use_azuread_auth(tf::Argument<names::use_azuread_auth, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ use_azuread_auth(this Self_&& me, tf::Argument<names::use_azuread_auth, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Permits signing in with the Azure CLI's account.
-  Azurerm& use_cli(tf::Argument<names::use_cli, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm use_cli(tf::Argument<names::use_cli, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ use_cli(this Self_&& me, tf::Argument<names::use_cli, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Permits signing in with a managed identity.
-  Azurerm& use_msi(tf::Argument<names::use_msi, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm use_msi(tf::Argument<names::use_msi, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ use_msi(this Self_&& me, tf::Argument<names::use_msi, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Permits signing in with OpenID Connect.
-  Azurerm& use_oidc(tf::Argument<names::use_oidc, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Azurerm use_oidc(tf::Argument<names::use_oidc, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ use_oidc(this Self_&& me, tf::Argument<names::use_oidc, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 };
 

@@ -30,93 +30,82 @@ struct Consul
 
   /// The ACL token to sign in with.
   /// Sensitive: Terraform hides the value in its output.
-  Consul& access_token(tf::Argument<names::access_token, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Consul access_token(tf::Argument<names::access_token, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ access_token(this Self_&& me, tf::Argument<names::access_token, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The host and port of the Consul agent.
-  Consul& address(tf::Argument<names::address, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Consul address(tf::Argument<names::address, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ address(this Self_&& me, tf::Argument<names::address, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The PEM file of the certificate authority to trust.
-  Consul& ca_file(tf::Argument<names::ca_file, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Consul ca_file(tf::Argument<names::ca_file, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ ca_file(this Self_&& me, tf::Argument<names::ca_file, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The PEM file of the certificate to present to the agent.
-  Consul& cert_file(tf::Argument<names::cert_file, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Consul cert_file(tf::Argument<names::cert_file, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ cert_file(this Self_&& me, tf::Argument<names::cert_file, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The datacenter that holds the state.
-  Consul& datacenter(tf::Argument<names::datacenter, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Consul datacenter(tf::Argument<names::datacenter, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ datacenter(this Self_&& me, tf::Argument<names::datacenter, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Stores the state compressed.
-  Consul& gzip(tf::Argument<names::gzip, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Consul gzip(tf::Argument<names::gzip, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ gzip(this Self_&& me, tf::Argument<names::gzip, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// A user and password for basic authentication, joined by a colon.
   /// Sensitive: Terraform hides the value in its output.
-  Consul& http_auth(tf::Argument<names::http_auth, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Consul http_auth(tf::Argument<names::http_auth, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ http_auth(this Self_&& me, tf::Argument<names::http_auth, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The PEM file of the client certificate's private key.
-  Consul& key_file(tf::Argument<names::key_file, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Consul key_file(tf::Argument<names::key_file, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ key_file(this Self_&& me, tf::Argument<names::key_file, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Whether to lock the state, true by default.
-  Consul& lock(tf::Argument<names::lock, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Consul lock(tf::Argument<names::lock, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ lock(this Self_&& me, tf::Argument<names::lock, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The key that holds the state.
   /// Required.
-  Consul& path(tf::Argument<names::path, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Consul path(tf::Argument<names::path, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ path(this Self_&& me, tf::Argument<names::path, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The protocol, http or https.
-  Consul& scheme(tf::Argument<names::scheme, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Consul scheme(tf::Argument<names::scheme, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ scheme(this Self_&& me, tf::Argument<names::scheme, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 };
 

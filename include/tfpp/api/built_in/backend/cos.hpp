@@ -24,46 +24,38 @@ struct AssumeRole : tf::NestedObject<AssumeRole<Lazy>> {
   };
 
   /// The external ID that the role's trust policy expects.
-  AssumeRole& external_id(tf::Argument<names::external_id, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] AssumeRole external_id(tf::Argument<names::external_id, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ external_id(this Self_&& me, tf::Argument<names::external_id, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// A JSON policy that narrows what the session may do.
-  AssumeRole& policy(tf::Argument<names::policy, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] AssumeRole policy(tf::Argument<names::policy, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ policy(this Self_&& me, tf::Argument<names::policy, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The role's ARN, needed unless the environment supplies it.
-  AssumeRole& role_arn(tf::Argument<names::role_arn, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] AssumeRole role_arn(tf::Argument<names::role_arn, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ role_arn(this Self_&& me, tf::Argument<names::role_arn, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// How many seconds the session lasts, up to 43200.
-  AssumeRole& session_duration(
-      tf::Argument<names::session_duration, tf::Number> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] AssumeRole session_duration(
-      tf::Argument<names::session_duration, tf::Number> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ session_duration(this Self_&& me, tf::Argument<names::session_duration, tf::Number> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// A name for the session, needed unless the environment supplies it.
-  AssumeRole& session_name(
-      tf::Argument<names::session_name, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] AssumeRole session_name(tf::Argument<names::session_name, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ session_name(this Self_&& me, tf::Argument<names::session_name, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 };
 
@@ -93,139 +85,119 @@ struct Cos
   };
 
   /// Connects through the bucket's accelerated global endpoint.
-  Cos& accelerate(tf::Argument<names::accelerate, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Cos accelerate(tf::Argument<names::accelerate, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ accelerate(this Self_&& me, tf::Argument<names::accelerate, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Who may read the state object: private or public-read.
-  Cos& acl(tf::Argument<names::acl, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Cos acl(tf::Argument<names::acl, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ acl(this Self_&& me, tf::Argument<names::acl, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// A single CAM role to assume for access to the state.
-  Cos& assume_role(
-      tf::Argument<names::assume_role, tf::Set<tf::Object<AssumeRole>>> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Cos assume_role(
-      tf::Argument<names::assume_role, tf::Set<tf::Object<AssumeRole>>> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ assume_role(this Self_&& me, tf::Argument<names::assume_role, tf::Set<tf::Object<AssumeRole>>> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The name of the bucket.
   /// Required.
-  Cos& bucket(tf::Argument<names::bucket, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Cos bucket(tf::Argument<names::bucket, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ bucket(this Self_&& me, tf::Argument<names::bucket, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The role of this CVM instance to get credentials from.
-  Cos& cam_role_name(tf::Argument<names::cam_role_name, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Cos cam_role_name(tf::Argument<names::cam_role_name, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ cam_role_name(this Self_&& me, tf::Argument<names::cam_role_name, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The domain to call in place of tencentcloudapi.com.
-  Cos& domain(tf::Argument<names::domain, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Cos domain(tf::Argument<names::domain, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ domain(this Self_&& me, tf::Argument<names::domain, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Has the server encrypt the stored state.
-  Cos& encrypt(tf::Argument<names::encrypt, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Cos encrypt(tf::Argument<names::encrypt, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ encrypt(this Self_&& me, tf::Argument<names::encrypt, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Overrides the URL of COS.
-  Cos& endpoint(tf::Argument<names::endpoint, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Cos endpoint(tf::Argument<names::endpoint, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ endpoint(this Self_&& me, tf::Argument<names::endpoint, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The name of the state object, terraform.tfstate by default.
-  Cos& key(tf::Argument<names::key, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Cos key(tf::Argument<names::key, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ key(this Self_&& me, tf::Argument<names::key, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The folder in the bucket that holds the states.
-  Cos& prefix(tf::Argument<names::prefix, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Cos prefix(tf::Argument<names::prefix, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ prefix(this Self_&& me, tf::Argument<names::prefix, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The profile to read from the credentials files.
-  Cos& profile(tf::Argument<names::profile, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Cos profile(tf::Argument<names::profile, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ profile(this Self_&& me, tf::Argument<names::profile, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The region the bucket is in, needed unless TENCENTCLOUD_REGION is set.
-  Cos& region(tf::Argument<names::region, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Cos region(tf::Argument<names::region, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ region(this Self_&& me, tf::Argument<names::region, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The ID of the API key to sign in with.
   /// Sensitive: Terraform hides the value in its output.
-  Cos& secret_id(tf::Argument<names::secret_id, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Cos secret_id(tf::Argument<names::secret_id, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ secret_id(this Self_&& me, tf::Argument<names::secret_id, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The secret half of the API key.
   /// Sensitive: Terraform hides the value in its output.
-  Cos& secret_key(tf::Argument<names::secret_key, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Cos secret_key(tf::Argument<names::secret_key, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ secret_key(this Self_&& me, tf::Argument<names::secret_key, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The session token that comes with temporary credentials.
   /// Sensitive: Terraform hides the value in its output.
-  Cos& security_token(tf::Argument<names::security_token, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Cos security_token(tf::Argument<names::security_token, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ security_token(this Self_&& me, tf::Argument<names::security_token, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Where the credentials files are, ~/.tccli by default.
-  Cos& shared_credentials_dir(
-      tf::Argument<names::shared_credentials_dir, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Cos shared_credentials_dir(
-      tf::Argument<names::shared_credentials_dir, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ shared_credentials_dir(this Self_&& me, tf::Argument<names::shared_credentials_dir, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 };
 

@@ -29,95 +29,76 @@ struct Gcs
 
   /// An OAuth 2.0 token to sign in with.
   /// Sensitive: Terraform hides the value in its output.
-  Gcs& access_token(tf::Argument<names::access_token, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Gcs access_token(tf::Argument<names::access_token, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ access_token(this Self_&& me, tf::Argument<names::access_token, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The name of the bucket.
   /// Required.
-  Gcs& bucket(tf::Argument<names::bucket, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Gcs bucket(tf::Argument<names::bucket, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ bucket(this Self_&& me, tf::Argument<names::bucket, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// A service account key, as JSON text or the path of a file.
   /// Sensitive: Terraform hides the value in its output.
-  Gcs& credentials(tf::Argument<names::credentials, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Gcs credentials(tf::Argument<names::credentials, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ credentials(this Self_&& me, tf::Argument<names::credentials, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Your own 32-byte key, in Base64, that the server encrypts the state with.
   /// Sensitive: Terraform hides the value in its output.
-  Gcs& encryption_key(tf::Argument<names::encryption_key, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Gcs encryption_key(tf::Argument<names::encryption_key, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ encryption_key(this Self_&& me, tf::Argument<names::encryption_key, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The service account to act as.
-  Gcs& impersonate_service_account(
-      tf::Argument<names::impersonate_service_account, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Gcs impersonate_service_account(
-      tf::Argument<names::impersonate_service_account, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ impersonate_service_account(this Self_&& me, tf::Argument<names::impersonate_service_account, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The service accounts to go through to reach the one to act as.
-  Gcs& impersonate_service_account_delegates(
-      tf::Argument<names::impersonate_service_account_delegates, tf::List<tf::String>> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Gcs impersonate_service_account_delegates(
-      tf::Argument<names::impersonate_service_account_delegates, tf::List<tf::String>> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ impersonate_service_account_delegates(this Self_&& me, tf::Argument<names::impersonate_service_account_delegates, tf::List<tf::String>> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The full name of the Cloud KMS key that encrypts the state.
-  Gcs& kms_encryption_key(
-      tf::Argument<names::kms_encryption_key, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Gcs kms_encryption_key(
-      tf::Argument<names::kms_encryption_key, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ kms_encryption_key(this Self_&& me, tf::Argument<names::kms_encryption_key, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The folder in the bucket that holds the states.
-  Gcs& prefix(tf::Argument<names::prefix, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Gcs prefix(tf::Argument<names::prefix, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ prefix(this Self_&& me, tf::Argument<names::prefix, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Overrides the URL of Cloud Storage.
-  Gcs& storage_custom_endpoint(
-      tf::Argument<names::storage_custom_endpoint, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Gcs storage_custom_endpoint(
-      tf::Argument<names::storage_custom_endpoint, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ storage_custom_endpoint(this Self_&& me, tf::Argument<names::storage_custom_endpoint, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The domain to call in place of googleapis.com. Only in OpenTofu.
-  Gcs& universe_domain(
-      tf::Argument<names::universe_domain, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Gcs universe_domain(tf::Argument<names::universe_domain, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ universe_domain(this Self_&& me, tf::Argument<names::universe_domain, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 };
 

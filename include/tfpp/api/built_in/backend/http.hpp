@@ -34,141 +34,117 @@ struct Http
   };
 
   /// The URL of the state, needed unless TF_HTTP_ADDRESS is set.
-  Http& address(tf::Argument<names::address, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Http address(tf::Argument<names::address, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ address(this Self_&& me, tf::Argument<names::address, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The certificate authorities to trust, as PEM text.
-  Http& client_ca_certificate_pem(
-      tf::Argument<names::client_ca_certificate_pem, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Http client_ca_certificate_pem(
-      tf::Argument<names::client_ca_certificate_pem, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ client_ca_certificate_pem(this Self_&& me, tf::Argument<names::client_ca_certificate_pem, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The certificate to present to the server, as PEM text.
-  Http& client_certificate_pem(
-      tf::Argument<names::client_certificate_pem, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Http client_certificate_pem(
-      tf::Argument<names::client_certificate_pem, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ client_certificate_pem(this Self_&& me, tf::Argument<names::client_certificate_pem, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The client certificate's private key, as PEM text.
   /// Sensitive: Terraform hides the value in its output.
-  Http& client_private_key_pem(
-      tf::Argument<names::client_private_key_pem, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Http client_private_key_pem(
-      tf::Argument<names::client_private_key_pem, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ client_private_key_pem(this Self_&& me, tf::Argument<names::client_private_key_pem, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Extra headers for each request. Only in OpenTofu.
-  Http& headers(tf::Argument<names::headers, tf::Map<tf::String>> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Http headers(tf::Argument<names::headers, tf::Map<tf::String>> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ headers(this Self_&& me, tf::Argument<names::headers, tf::Map<tf::String>> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The URL to call to take the lock.
-  Http& lock_address(tf::Argument<names::lock_address, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Http lock_address(tf::Argument<names::lock_address, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ lock_address(this Self_&& me, tf::Argument<names::lock_address, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The request method that takes the lock, LOCK by default.
-  Http& lock_method(tf::Argument<names::lock_method, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Http lock_method(tf::Argument<names::lock_method, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ lock_method(this Self_&& me, tf::Argument<names::lock_method, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The password that goes with username.
   /// Sensitive: Terraform hides the value in its output.
-  Http& password(tf::Argument<names::password, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Http password(tf::Argument<names::password, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ password(this Self_&& me, tf::Argument<names::password, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// How many times to retry a failed request.
-  Http& retry_max(tf::Argument<names::retry_max, tf::Number> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Http retry_max(tf::Argument<names::retry_max, tf::Number> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ retry_max(this Self_&& me, tf::Argument<names::retry_max, tf::Number> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The longest pause before a retry, in seconds.
-  Http& retry_wait_max(tf::Argument<names::retry_wait_max, tf::Number> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Http retry_wait_max(tf::Argument<names::retry_wait_max, tf::Number> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ retry_wait_max(this Self_&& me, tf::Argument<names::retry_wait_max, tf::Number> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The shortest pause before a retry, in seconds.
-  Http& retry_wait_min(tf::Argument<names::retry_wait_min, tf::Number> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Http retry_wait_min(tf::Argument<names::retry_wait_min, tf::Number> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ retry_wait_min(this Self_&& me, tf::Argument<names::retry_wait_min, tf::Number> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Does not check the server's TLS certificate.
-  Http& skip_cert_verification(
-      tf::Argument<names::skip_cert_verification, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Http skip_cert_verification(
-      tf::Argument<names::skip_cert_verification, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ skip_cert_verification(this Self_&& me, tf::Argument<names::skip_cert_verification, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The URL to call to release the lock.
-  Http& unlock_address(tf::Argument<names::unlock_address, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Http unlock_address(tf::Argument<names::unlock_address, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ unlock_address(this Self_&& me, tf::Argument<names::unlock_address, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The request method that releases the lock, UNLOCK by default.
-  Http& unlock_method(tf::Argument<names::unlock_method, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Http unlock_method(tf::Argument<names::unlock_method, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ unlock_method(this Self_&& me, tf::Argument<names::unlock_method, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The request method that saves the state, POST by default.
-  Http& update_method(tf::Argument<names::update_method, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Http update_method(tf::Argument<names::update_method, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ update_method(this Self_&& me, tf::Argument<names::update_method, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The user to sign in as with basic authentication.
-  Http& username(tf::Argument<names::username, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Http username(tf::Argument<names::username, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ username(this Self_&& me, tf::Argument<names::username, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 };
 

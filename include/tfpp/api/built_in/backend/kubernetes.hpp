@@ -56,38 +56,32 @@ struct Exec : tf::NestedObject<Exec<Lazy>> {
 
   /// The version of the credential format that the program prints.
   /// Required.
-  Exec& api_version(
-      tf::Argument<names::api_version, tf::String, tf::required> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Exec api_version(
-      tf::Argument<names::api_version, tf::String, tf::required> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ api_version(this Self_&& me, tf::Argument<names::api_version, tf::String, tf::required> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The program's arguments.
-  Exec& args(tf::Argument<names::args, tf::List<tf::String>> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Exec args(tf::Argument<names::args, tf::List<tf::String>> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ args(this Self_&& me, tf::Argument<names::args, tf::List<tf::String>> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The program to run.
   /// Required.
-  Exec& command(tf::Argument<names::command, tf::String, tf::required> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Exec command(tf::Argument<names::command, tf::String, tf::required> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ command(this Self_&& me, tf::Argument<names::command, tf::String, tf::required> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Extra environment variables for the program.
-  Exec& env(tf::Argument<names::env, tf::Map<tf::String>> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Exec env(tf::Argument<names::env, tf::Map<tf::String>> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ env(this Self_&& me, tf::Argument<names::env, tf::Map<tf::String>> value) {
+    tf::store(me, value);
+    return me;
   }
 };
 
@@ -121,212 +115,165 @@ struct Kubernetes
   };
 
   /// The certificate to present to the server, as PEM text.
-  Kubernetes& client_certificate(
-      tf::Argument<names::client_certificate, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Kubernetes client_certificate(
-      tf::Argument<names::client_certificate, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ client_certificate(this Self_&& me, tf::Argument<names::client_certificate, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The client certificate's private key, as PEM text.
   /// Sensitive: Terraform hides the value in its output.
-  Kubernetes& client_key(tf::Argument<names::client_key, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Kubernetes client_key(tf::Argument<names::client_key, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ client_key(this Self_&& me, tf::Argument<names::client_key, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The certificate authorities to trust, as PEM text.
-  Kubernetes& cluster_ca_certificate(
-      tf::Argument<names::cluster_ca_certificate, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Kubernetes cluster_ca_certificate(
-      tf::Argument<names::cluster_ca_certificate, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ cluster_ca_certificate(this Self_&& me, tf::Argument<names::cluster_ca_certificate, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The kubeconfig context to use.
-  Kubernetes& config_context(
-      tf::Argument<names::config_context, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Kubernetes config_context(
-      tf::Argument<names::config_context, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ config_context(this Self_&& me, tf::Argument<names::config_context, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Overrides the user of the kubeconfig context.
-  Kubernetes& config_context_auth_info(
-      tf::Argument<names::config_context_auth_info, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Kubernetes config_context_auth_info(
-      tf::Argument<names::config_context_auth_info, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ config_context_auth_info(this Self_&& me, tf::Argument<names::config_context_auth_info, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Overrides the cluster of the kubeconfig context.
-  Kubernetes& config_context_cluster(
-      tf::Argument<names::config_context_cluster, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Kubernetes config_context_cluster(
-      tf::Argument<names::config_context_cluster, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ config_context_cluster(this Self_&& me, tf::Argument<names::config_context_cluster, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The kubeconfig file to read.
-  Kubernetes& config_path(tf::Argument<names::config_path, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Kubernetes config_path(tf::Argument<names::config_path, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ config_path(this Self_&& me, tf::Argument<names::config_path, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The kubeconfig files to read.
-  Kubernetes& config_paths(
-      tf::Argument<names::config_paths, tf::List<tf::String>> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Kubernetes config_paths(
-      tf::Argument<names::config_paths, tf::List<tf::String>> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ config_paths(this Self_&& me, tf::Argument<names::config_paths, tf::List<tf::String>> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// A program that supplies the credentials.
-  template <class Given_>
-  Kubernetes& exec(const Given_& given,
-      tf::Location where = tf::Location::current()) & TFPP_LIFETIMEBOUND {
+  template <class Self_, class Given_>
+  Self_ exec(this Self_&& me, const Given_& given,
+      tf::Location where = tf::Location::current()) {
     tf::Argument<names::exec, tf::Object<Exec>> value(given, where);
-    return tf::store(*this, value);
+    tf::store(me, value);
+    return me;
   }
-  Kubernetes& exec(std::initializer_list<tfpp::MemberView> given,
-      tf::Location where = tf::Location::current()) & TFPP_LIFETIMEBOUND {
+  template <class Self_>
+  Self_ exec(this Self_&& me, std::initializer_list<tfpp::MemberView> given,
+      tf::Location where = tf::Location::current()) {
     tf::Argument<names::exec, tf::Object<Exec>> value(given, where);
-    return tf::store(*this, value);
+    tf::store(me, value);
+    return me;
   }
-  Kubernetes& exec(const kubernetes::ExecBraces<Exec>& given,
-      tf::Location where = tf::Location::current()) & TFPP_LIFETIMEBOUND {
+  template <class Self_>
+  Self_ exec(this Self_&& me, const kubernetes::ExecBraces<Exec>& given,
+      tf::Location where = tf::Location::current()) {
     tf::Argument<names::exec, tf::Object<Exec>> value(Exec(given.tfpp_required(where)), where);
-    return tf::store(*this, value);
-  }
-  template <class Given_>
-  [[nodiscard]] Kubernetes exec(const Given_& given,
-      tf::Location where = tf::Location::current()) && {
-    tf::Argument<names::exec, tf::Object<Exec>> value(given, where);
-    return ::std::move(tf::store(*this, value));
-  }
-  [[nodiscard]] Kubernetes exec(std::initializer_list<tfpp::MemberView> given,
-      tf::Location where = tf::Location::current()) && {
-    tf::Argument<names::exec, tf::Object<Exec>> value(given, where);
-    return ::std::move(tf::store(*this, value));
-  }
-  [[nodiscard]] Kubernetes exec(const kubernetes::ExecBraces<Exec>& given,
-      tf::Location where = tf::Location::current()) && {
-    tf::Argument<names::exec, tf::Object<Exec>> value(Exec(given.tfpp_required(where)), where);
-    return ::std::move(tf::store(*this, value));
+    tf::store(me, value);
+    return me;
   }
   TFPP_REMEDY("write exec({.api_version = ..., .command = ...}) with exactly these arguments, or pass [](auto& it) { it.name(x); }")
   void exec(...) const volatile TFPP_REFUSED;
 
   /// The URL of the cluster's API server.
-  Kubernetes& host(tf::Argument<names::host, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Kubernetes host(tf::Argument<names::host, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ host(this Self_&& me, tf::Argument<names::host, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Signs in with the service account of the pod that Terraform runs in.
-  Kubernetes& in_cluster_config(
-      tf::Argument<names::in_cluster_config, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Kubernetes in_cluster_config(
-      tf::Argument<names::in_cluster_config, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ in_cluster_config(this Self_&& me, tf::Argument<names::in_cluster_config, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Does not check the server's TLS certificate.
-  Kubernetes& insecure(tf::Argument<names::insecure, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Kubernetes insecure(tf::Argument<names::insecure, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ insecure(this Self_&& me, tf::Argument<names::insecure, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Extra labels for the secret.
-  Kubernetes& labels(tf::Argument<names::labels, tf::Map<tf::String>> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Kubernetes labels(tf::Argument<names::labels, tf::Map<tf::String>> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ labels(this Self_&& me, tf::Argument<names::labels, tf::Map<tf::String>> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Whether to read a kubeconfig file.
-  Kubernetes& load_config_file(
-      tf::Argument<names::load_config_file, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Kubernetes load_config_file(
-      tf::Argument<names::load_config_file, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ load_config_file(this Self_&& me, tf::Argument<names::load_config_file, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The namespace that holds the secret.
-  Kubernetes& namespace_(tf::Argument<names::namespace_, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Kubernetes namespace_(tf::Argument<names::namespace_, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ namespace_(this Self_&& me, tf::Argument<names::namespace_, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The password that goes with username.
   /// Sensitive: Terraform hides the value in its output.
-  Kubernetes& password(tf::Argument<names::password, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Kubernetes password(tf::Argument<names::password, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ password(this Self_&& me, tf::Argument<names::password, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The proxy that traffic to the cluster goes through.
-  Kubernetes& proxy_url(tf::Argument<names::proxy_url, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Kubernetes proxy_url(tf::Argument<names::proxy_url, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ proxy_url(this Self_&& me, tf::Argument<names::proxy_url, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The part of the secret's name that follows the workspace name.
   /// Required.
-  Kubernetes& secret_suffix(
-      tf::Argument<names::secret_suffix, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Kubernetes secret_suffix(tf::Argument<names::secret_suffix, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ secret_suffix(this Self_&& me, tf::Argument<names::secret_suffix, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The bearer token to sign in with.
   /// Sensitive: Terraform hides the value in its output.
-  Kubernetes& token(tf::Argument<names::token, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Kubernetes token(tf::Argument<names::token, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ token(this Self_&& me, tf::Argument<names::token, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The user to sign in as with basic authentication.
-  Kubernetes& username(tf::Argument<names::username, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Kubernetes username(tf::Argument<names::username, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ username(this Self_&& me, tf::Argument<names::username, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 };
 

@@ -20,19 +20,17 @@ struct Local
   };
 
   /// The path of the default workspace's state file.
-  Local& path(tf::Argument<names::path, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Local path(tf::Argument<names::path, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ path(this Self_&& me, tf::Argument<names::path, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The directory that holds the states of workspaces other than the default.
-  Local& workspace_dir(tf::Argument<names::workspace_dir, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Local workspace_dir(tf::Argument<names::workspace_dir, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ workspace_dir(this Self_&& me, tf::Argument<names::workspace_dir, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 };
 

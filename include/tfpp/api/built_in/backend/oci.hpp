@@ -35,156 +35,127 @@ struct Oci
   };
 
   /// How to sign in, such as InstancePrincipal. Not in Terraform 1.11.
-  Oci& auth(tf::Argument<names::auth, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oci auth(tf::Argument<names::auth, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ auth(this Self_&& me, tf::Argument<names::auth, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The name of the bucket. Not in Terraform 1.11.
   /// Required.
-  Oci& bucket(tf::Argument<names::bucket, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oci bucket(tf::Argument<names::bucket, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ bucket(this Self_&& me, tf::Argument<names::bucket, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The section of the OCI configuration file to read. Not in Terraform 1.11.
-  Oci& config_file_profile(
-      tf::Argument<names::config_file_profile, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oci config_file_profile(
-      tf::Argument<names::config_file_profile, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ config_file_profile(this Self_&& me, tf::Argument<names::config_file_profile, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Identifies the API key that signs requests. Not in Terraform 1.11.
-  Oci& fingerprint(tf::Argument<names::fingerprint, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oci fingerprint(tf::Argument<names::fingerprint, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ fingerprint(this Self_&& me, tf::Argument<names::fingerprint, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The name of the object that holds the state. Not in Terraform 1.11.
-  Oci& key(tf::Argument<names::key, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oci key(tf::Argument<names::key, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ key(this Self_&& me, tf::Argument<names::key, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The OCID of the KMS key that protects the state. Not in Terraform 1.11.
-  Oci& kms_key_id(tf::Argument<names::kms_key_id, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oci kms_key_id(tf::Argument<names::kms_key_id, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ kms_key_id(this Self_&& me, tf::Argument<names::kms_key_id, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The namespace the bucket belongs to. Not in Terraform 1.11.
   /// Required.
-  Oci& namespace_(tf::Argument<names::namespace_, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oci namespace_(tf::Argument<names::namespace_, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ namespace_(this Self_&& me, tf::Argument<names::namespace_, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The private key that signs requests. Not in Terraform 1.11.
   /// Sensitive: Terraform hides the value in its output.
-  Oci& private_key(tf::Argument<names::private_key, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oci private_key(tf::Argument<names::private_key, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ private_key(this Self_&& me, tf::Argument<names::private_key, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The password that unlocks the private key. Not in Terraform 1.11.
   /// Sensitive: Terraform hides the value in its output.
-  Oci& private_key_password(
-      tf::Argument<names::private_key_password, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oci private_key_password(
-      tf::Argument<names::private_key_password, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ private_key_password(this Self_&& me, tf::Argument<names::private_key_password, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The file to read the private key from. Not in Terraform 1.11.
-  Oci& private_key_path(
-      tf::Argument<names::private_key_path, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oci private_key_path(tf::Argument<names::private_key_path, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ private_key_path(this Self_&& me, tf::Argument<names::private_key_path, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The region the bucket is in. Not in Terraform 1.11.
-  Oci& region(tf::Argument<names::region, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oci region(tf::Argument<names::region, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ region(this Self_&& me, tf::Argument<names::region, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The cipher that goes with sse_customer_key, AES256. Not in Terraform 1.11.
-  Oci& sse_customer_algorithm(
-      tf::Argument<names::sse_customer_algorithm, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oci sse_customer_algorithm(
-      tf::Argument<names::sse_customer_algorithm, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ sse_customer_algorithm(this Self_&& me, tf::Argument<names::sse_customer_algorithm, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Your own key, in Base64, that the server encrypts the state with. Not in Terraform 1.11.
   /// Sensitive: Terraform hides the value in its output.
-  Oci& sse_customer_key(
-      tf::Argument<names::sse_customer_key, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oci sse_customer_key(tf::Argument<names::sse_customer_key, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ sse_customer_key(this Self_&& me, tf::Argument<names::sse_customer_key, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The SHA-256 digest of sse_customer_key, in Base64. Not in Terraform 1.11.
-  Oci& sse_customer_key_sha256(
-      tf::Argument<names::sse_customer_key_sha256, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oci sse_customer_key_sha256(
-      tf::Argument<names::sse_customer_key_sha256, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ sse_customer_key_sha256(this Self_&& me, tf::Argument<names::sse_customer_key_sha256, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Identifies the tenancy to sign in to. Not in Terraform 1.11.
-  Oci& tenancy_ocid(tf::Argument<names::tenancy_ocid, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oci tenancy_ocid(tf::Argument<names::tenancy_ocid, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ tenancy_ocid(this Self_&& me, tf::Argument<names::tenancy_ocid, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Identifies the user to sign in as. Not in Terraform 1.11.
-  Oci& user_ocid(tf::Argument<names::user_ocid, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oci user_ocid(tf::Argument<names::user_ocid, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ user_ocid(this Self_&& me, tf::Argument<names::user_ocid, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The folder for the states of workspaces other than the default. Not in Terraform 1.11.
-  Oci& workspace_key_prefix(
-      tf::Argument<names::workspace_key_prefix, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oci workspace_key_prefix(
-      tf::Argument<names::workspace_key_prefix, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ workspace_key_prefix(this Self_&& me, tf::Argument<names::workspace_key_prefix, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 };
 

@@ -23,38 +23,31 @@ struct AssumeRole : tf::NestedObject<AssumeRole<Lazy>> {
   };
 
   /// A JSON policy that narrows what the session may do.
-  AssumeRole& policy(tf::Argument<names::policy, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] AssumeRole policy(tf::Argument<names::policy, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ policy(this Self_&& me, tf::Argument<names::policy, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The ARN of the role.
-  AssumeRole& role_arn(tf::Argument<names::role_arn, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] AssumeRole role_arn(tf::Argument<names::role_arn, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ role_arn(this Self_&& me, tf::Argument<names::role_arn, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// How many seconds the session lasts, from 900 to 3600.
-  AssumeRole& session_expiration(
-      tf::Argument<names::session_expiration, tf::Number> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] AssumeRole session_expiration(
-      tf::Argument<names::session_expiration, tf::Number> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ session_expiration(this Self_&& me, tf::Argument<names::session_expiration, tf::Number> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// A name for the session.
-  AssumeRole& session_name(
-      tf::Argument<names::session_name, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] AssumeRole session_name(tf::Argument<names::session_name, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ session_name(this Self_&& me, tf::Argument<names::session_name, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 };
 
@@ -91,199 +84,160 @@ struct Oss
 
   /// The ID of the access key to sign in with.
   /// Sensitive: Terraform hides the value in its output.
-  Oss& access_key(tf::Argument<names::access_key, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oss access_key(tf::Argument<names::access_key, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ access_key(this Self_&& me, tf::Argument<names::access_key, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Who may access the state object: private, public-read, or public-read-write.
-  Oss& acl(tf::Argument<names::acl, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oss acl(tf::Argument<names::acl, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ acl(this Self_&& me, tf::Argument<names::acl, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// A single RAM role to assume for access to the state.
-  [[deprecated("Use the assume_role_* settings.")]] Oss& assume_role(
-      tf::Argument<names::assume_role, tf::Set<tf::Object<AssumeRole>>> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[deprecated("Use the assume_role_* settings.")]] [[nodiscard]] Oss assume_role(
-      tf::Argument<names::assume_role, tf::Set<tf::Object<AssumeRole>>> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  [[deprecated("Use the assume_role_* settings.")]] Self_ assume_role(this Self_&& me, tf::Argument<names::assume_role, tf::Set<tf::Object<AssumeRole>>> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// A JSON policy that narrows what the assumed role may do.
-  Oss& assume_role_policy(
-      tf::Argument<names::assume_role_policy, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oss assume_role_policy(
-      tf::Argument<names::assume_role_policy, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ assume_role_policy(this Self_&& me, tf::Argument<names::assume_role_policy, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The RAM role to assume for access to the state.
-  Oss& assume_role_role_arn(
-      tf::Argument<names::assume_role_role_arn, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oss assume_role_role_arn(
-      tf::Argument<names::assume_role_role_arn, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ assume_role_role_arn(this Self_&& me, tf::Argument<names::assume_role_role_arn, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// How many seconds the assumed role's session lasts, from 900 to 3600.
-  Oss& assume_role_session_expiration(
-      tf::Argument<names::assume_role_session_expiration, tf::Number> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oss assume_role_session_expiration(
-      tf::Argument<names::assume_role_session_expiration, tf::Number> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ assume_role_session_expiration(this Self_&& me, tf::Argument<names::assume_role_session_expiration, tf::Number> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// A name for the assumed role's session.
-  Oss& assume_role_session_name(
-      tf::Argument<names::assume_role_session_name, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oss assume_role_session_name(
-      tf::Argument<names::assume_role_session_name, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ assume_role_session_name(this Self_&& me, tf::Argument<names::assume_role_session_name, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The name of the bucket.
   /// Required.
-  Oss& bucket(tf::Argument<names::bucket, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oss bucket(tf::Argument<names::bucket, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ bucket(this Self_&& me, tf::Argument<names::bucket, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The role of this ECS instance to get credentials from.
-  Oss& ecs_role_name(tf::Argument<names::ecs_role_name, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oss ecs_role_name(tf::Argument<names::ecs_role_name, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ ecs_role_name(this Self_&& me, tf::Argument<names::ecs_role_name, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Has the server encrypt the stored state.
-  Oss& encrypt(tf::Argument<names::encrypt, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oss encrypt(tf::Argument<names::encrypt, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ encrypt(this Self_&& me, tf::Argument<names::encrypt, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Overrides the URL of OSS.
-  Oss& endpoint(tf::Argument<names::endpoint, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oss endpoint(tf::Argument<names::endpoint, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ endpoint(this Self_&& me, tf::Argument<names::endpoint, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The name of the state object, terraform.tfstate by default.
-  Oss& key(tf::Argument<names::key, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oss key(tf::Argument<names::key, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ key(this Self_&& me, tf::Argument<names::key, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The folder in the bucket that holds the states.
-  Oss& prefix(tf::Argument<names::prefix, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oss prefix(tf::Argument<names::prefix, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ prefix(this Self_&& me, tf::Argument<names::prefix, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The profile to read from the credentials file.
-  Oss& profile(tf::Argument<names::profile, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oss profile(tf::Argument<names::profile, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ profile(this Self_&& me, tf::Argument<names::profile, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The region the bucket is in.
-  Oss& region(tf::Argument<names::region, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oss region(tf::Argument<names::region, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ region(this Self_&& me, tf::Argument<names::region, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The secret half of the access key.
   /// Sensitive: Terraform hides the value in its output.
-  Oss& secret_key(tf::Argument<names::secret_key, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oss secret_key(tf::Argument<names::secret_key, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ secret_key(this Self_&& me, tf::Argument<names::secret_key, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The session token that comes with temporary credentials.
   /// Sensitive: Terraform hides the value in its output.
-  Oss& security_token(tf::Argument<names::security_token, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oss security_token(tf::Argument<names::security_token, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ security_token(this Self_&& me, tf::Argument<names::security_token, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The credentials file to read, ~/.aliyun/config.json by default.
-  Oss& shared_credentials_file(
-      tf::Argument<names::shared_credentials_file, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oss shared_credentials_file(
-      tf::Argument<names::shared_credentials_file, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ shared_credentials_file(this Self_&& me, tf::Argument<names::shared_credentials_file, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Overrides the URL of STS.
-  Oss& sts_endpoint(tf::Argument<names::sts_endpoint, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oss sts_endpoint(tf::Argument<names::sts_endpoint, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ sts_endpoint(this Self_&& me, tf::Argument<names::sts_endpoint, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The URL of the Tablestore instance that holds the locks.
-  Oss& tablestore_endpoint(
-      tf::Argument<names::tablestore_endpoint, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oss tablestore_endpoint(
-      tf::Argument<names::tablestore_endpoint, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ tablestore_endpoint(this Self_&& me, tf::Argument<names::tablestore_endpoint, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The Tablestore instance that holds the lock table. Not in Terraform 1.11.
-  Oss& tablestore_instance_name(
-      tf::Argument<names::tablestore_instance_name, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oss tablestore_instance_name(
-      tf::Argument<names::tablestore_instance_name, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ tablestore_instance_name(this Self_&& me, tf::Argument<names::tablestore_instance_name, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The Tablestore table that holds the locks.
-  Oss& tablestore_table(
-      tf::Argument<names::tablestore_table, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Oss tablestore_table(tf::Argument<names::tablestore_table, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ tablestore_table(this Self_&& me, tf::Argument<names::tablestore_table, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 };
 

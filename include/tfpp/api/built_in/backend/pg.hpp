@@ -26,65 +26,52 @@ struct Pg
 
   /// How to reach the database, such as postgres://user@host/name.
   /// Sensitive: Terraform hides the value in its output.
-  Pg& conn_str(tf::Argument<names::conn_str, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Pg conn_str(tf::Argument<names::conn_str, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ conn_str(this Self_&& me, tf::Argument<names::conn_str, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The name of the table's index. Only in OpenTofu.
-  Pg& index_name(tf::Argument<names::index_name, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Pg index_name(tf::Argument<names::index_name, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ index_name(this Self_&& me, tf::Argument<names::index_name, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The schema that holds the table of states.
-  Pg& schema_name(tf::Argument<names::schema_name, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Pg schema_name(tf::Argument<names::schema_name, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ schema_name(this Self_&& me, tf::Argument<names::schema_name, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Assumes that the index already exists.
-  Pg& skip_index_creation(
-      tf::Argument<names::skip_index_creation, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Pg skip_index_creation(
-      tf::Argument<names::skip_index_creation, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ skip_index_creation(this Self_&& me, tf::Argument<names::skip_index_creation, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Assumes that the schema already exists.
-  Pg& skip_schema_creation(
-      tf::Argument<names::skip_schema_creation, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Pg skip_schema_creation(
-      tf::Argument<names::skip_schema_creation, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ skip_schema_creation(this Self_&& me, tf::Argument<names::skip_schema_creation, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Assumes that the table already exists.
-  Pg& skip_table_creation(
-      tf::Argument<names::skip_table_creation, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Pg skip_table_creation(
-      tf::Argument<names::skip_table_creation, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ skip_table_creation(this Self_&& me, tf::Argument<names::skip_table_creation, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The table that holds the states. Only in OpenTofu.
-  Pg& table_name(tf::Argument<names::table_name, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Pg table_name(tf::Argument<names::table_name, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ table_name(this Self_&& me, tf::Argument<names::table_name, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 };
 

@@ -21,19 +21,17 @@ struct Workspaces : tf::NestedObject<Workspaces<Lazy>> {
   };
 
   /// The name of the one remote workspace to use.
-  Workspaces& name(tf::Argument<names::name, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Workspaces name(tf::Argument<names::name, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ name(this Self_&& me, tf::Argument<names::name, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Selects all remote workspaces whose names start with this text.
-  Workspaces& prefix(tf::Argument<names::prefix, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Workspaces prefix(tf::Argument<names::prefix, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ prefix(this Self_&& me, tf::Argument<names::prefix, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 };
 
@@ -51,39 +49,33 @@ struct Remote
   };
 
   /// The server to connect to, app.terraform.io by default.
-  Remote& hostname(tf::Argument<names::hostname, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Remote hostname(tf::Argument<names::hostname, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ hostname(this Self_&& me, tf::Argument<names::hostname, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The organization that owns the workspaces.
   /// Required.
-  Remote& organization(tf::Argument<names::organization, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Remote organization(tf::Argument<names::organization, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ organization(this Self_&& me, tf::Argument<names::organization, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The API token to sign in with.
   /// Sensitive: Terraform hides the value in its output.
-  Remote& token(tf::Argument<names::token, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Remote token(tf::Argument<names::token, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ token(this Self_&& me, tf::Argument<names::token, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Selects the remote workspaces, by name or by prefix.
-  Remote& workspaces(
-      tf::Argument<names::workspaces, tf::Object<Workspaces>> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Remote workspaces(
-      tf::Argument<names::workspaces, tf::Object<Workspaces>> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ workspaces(this Self_&& me, tf::Argument<names::workspaces, tf::Object<Workspaces>> value) {
+    tf::store(me, value);
+    return me;
   }
 };
 

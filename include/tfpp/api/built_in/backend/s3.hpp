@@ -63,85 +63,67 @@ struct AssumeRole : tf::NestedObject<AssumeRole<Lazy>> {
   template <class = void> explicit AssumeRole(const s3::AssumeRoleBraces<AssumeRole>&);
 
   /// How long the session lasts, from 15m to 12h.
-  AssumeRole& duration(tf::Argument<names::duration, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] AssumeRole duration(tf::Argument<names::duration, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ duration(this Self_&& me, tf::Argument<names::duration, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The external ID that the role's trust policy expects.
-  AssumeRole& external_id(tf::Argument<names::external_id, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] AssumeRole external_id(tf::Argument<names::external_id, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ external_id(this Self_&& me, tf::Argument<names::external_id, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// A JSON policy that narrows what the session may do.
-  AssumeRole& policy(tf::Argument<names::policy, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] AssumeRole policy(tf::Argument<names::policy, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ policy(this Self_&& me, tf::Argument<names::policy, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The ARNs of managed policies that narrow what the session may do.
-  AssumeRole& policy_arns(
-      tf::Argument<names::policy_arns, tf::Set<tf::String>> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] AssumeRole policy_arns(
-      tf::Argument<names::policy_arns, tf::Set<tf::String>> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ policy_arns(this Self_&& me, tf::Argument<names::policy_arns, tf::Set<tf::String>> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The ARN of the role.
   /// Required.
-  AssumeRole& role_arn(
-      tf::Argument<names::role_arn, tf::String, tf::required> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] AssumeRole role_arn(
-      tf::Argument<names::role_arn, tf::String, tf::required> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ role_arn(this Self_&& me, tf::Argument<names::role_arn, tf::String, tf::required> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// A name for the session.
-  AssumeRole& session_name(
-      tf::Argument<names::session_name, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] AssumeRole session_name(tf::Argument<names::session_name, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ session_name(this Self_&& me, tf::Argument<names::session_name, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Records who is behind the session.
-  AssumeRole& source_identity(
-      tf::Argument<names::source_identity, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] AssumeRole source_identity(
-      tf::Argument<names::source_identity, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ source_identity(this Self_&& me, tf::Argument<names::source_identity, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The tags to put on the session.
-  AssumeRole& tags(tf::Argument<names::tags, tf::Map<tf::String>> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] AssumeRole tags(tf::Argument<names::tags, tf::Map<tf::String>> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ tags(this Self_&& me, tf::Argument<names::tags, tf::Map<tf::String>> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The keys of the tags that chained sessions inherit.
-  AssumeRole& transitive_tag_keys(
-      tf::Argument<names::transitive_tag_keys, tf::Set<tf::String>> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] AssumeRole transitive_tag_keys(
-      tf::Argument<names::transitive_tag_keys, tf::Set<tf::String>> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ transitive_tag_keys(this Self_&& me, tf::Argument<names::transitive_tag_keys, tf::Set<tf::String>> value) {
+    tf::store(me, value);
+    return me;
   }
 };
 
@@ -195,74 +177,54 @@ struct AssumeRoleWithWebIdentity : tf::NestedObject<AssumeRoleWithWebIdentity<La
   template <class = void> explicit AssumeRoleWithWebIdentity(const s3::AssumeRoleWithWebIdentityBraces<AssumeRoleWithWebIdentity>&);
 
   /// How long the session lasts, from 15m to 12h.
-  AssumeRoleWithWebIdentity& duration(
-      tf::Argument<names::duration, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] AssumeRoleWithWebIdentity duration(
-      tf::Argument<names::duration, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ duration(this Self_&& me, tf::Argument<names::duration, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// A JSON policy that narrows what the session may do.
-  AssumeRoleWithWebIdentity& policy(
-      tf::Argument<names::policy, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] AssumeRoleWithWebIdentity policy(tf::Argument<names::policy, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ policy(this Self_&& me, tf::Argument<names::policy, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The ARNs of managed policies that narrow what the session may do.
-  AssumeRoleWithWebIdentity& policy_arns(
-      tf::Argument<names::policy_arns, tf::Set<tf::String>> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] AssumeRoleWithWebIdentity policy_arns(
-      tf::Argument<names::policy_arns, tf::Set<tf::String>> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ policy_arns(this Self_&& me, tf::Argument<names::policy_arns, tf::Set<tf::String>> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The ARN of the role.
   /// Required.
-  AssumeRoleWithWebIdentity& role_arn(
-      tf::Argument<names::role_arn, tf::String, tf::required> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] AssumeRoleWithWebIdentity role_arn(
-      tf::Argument<names::role_arn, tf::String, tf::required> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ role_arn(this Self_&& me, tf::Argument<names::role_arn, tf::String, tf::required> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// A name for the session.
-  AssumeRoleWithWebIdentity& session_name(
-      tf::Argument<names::session_name, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] AssumeRoleWithWebIdentity session_name(
-      tf::Argument<names::session_name, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ session_name(this Self_&& me, tf::Argument<names::session_name, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The token that the identity provider issued.
   /// Sensitive: Terraform hides the value in its output.
-  AssumeRoleWithWebIdentity& web_identity_token(
-      tf::Argument<names::web_identity_token, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] AssumeRoleWithWebIdentity web_identity_token(
-      tf::Argument<names::web_identity_token, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ web_identity_token(this Self_&& me, tf::Argument<names::web_identity_token, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The file to read the identity provider's token from.
-  AssumeRoleWithWebIdentity& web_identity_token_file(
-      tf::Argument<names::web_identity_token_file, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] AssumeRoleWithWebIdentity web_identity_token_file(
-      tf::Argument<names::web_identity_token_file, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ web_identity_token_file(this Self_&& me, tf::Argument<names::web_identity_token_file, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 };
 
@@ -281,45 +243,38 @@ struct Endpoints : tf::NestedObject<Endpoints<Lazy>> {
   };
 
   /// The URL of DynamoDB.
-  [[deprecated("Lock with use_lockfile.")]] Endpoints& dynamodb(
-      tf::Argument<names::dynamodb, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[deprecated("Lock with use_lockfile.")]] [[nodiscard]] Endpoints dynamodb(
-      tf::Argument<names::dynamodb, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  [[deprecated("Lock with use_lockfile.")]] Self_ dynamodb(this Self_&& me, tf::Argument<names::dynamodb, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The URL of IAM.
-  Endpoints& iam(tf::Argument<names::iam, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Endpoints iam(tf::Argument<names::iam, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ iam(this Self_&& me, tf::Argument<names::iam, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The URL of S3.
-  Endpoints& s3(tf::Argument<names::s3, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Endpoints s3(tf::Argument<names::s3, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ s3(this Self_&& me, tf::Argument<names::s3, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The URL of IAM Identity Center.
-  Endpoints& sso(tf::Argument<names::sso, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Endpoints sso(tf::Argument<names::sso, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ sso(this Self_&& me, tf::Argument<names::sso, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The URL of STS.
-  Endpoints& sts(tf::Argument<names::sts, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Endpoints sts(tf::Argument<names::sts, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ sts(this Self_&& me, tf::Argument<names::sts, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 };
 
@@ -391,561 +346,429 @@ struct S3
 
   /// The ID of the access key to sign in with.
   /// Sensitive: Terraform hides the value in its output.
-  S3& access_key(tf::Argument<names::access_key, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 access_key(tf::Argument<names::access_key, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ access_key(this Self_&& me, tf::Argument<names::access_key, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The predefined access control list that the state object gets.
-  S3& acl(tf::Argument<names::acl, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 acl(tf::Argument<names::acl, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ acl(this Self_&& me, tf::Argument<names::acl, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The only AWS accounts that may be used.
-  S3& allowed_account_ids(
-      tf::Argument<names::allowed_account_ids, tf::Set<tf::String>> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 allowed_account_ids(
-      tf::Argument<names::allowed_account_ids, tf::Set<tf::String>> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ allowed_account_ids(this Self_&& me, tf::Argument<names::allowed_account_ids, tf::Set<tf::String>> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// An IAM role to assume for access to the state.
-  template <class Given_>
-  S3& assume_role(const Given_& given,
-      tf::Location where = tf::Location::current()) & TFPP_LIFETIMEBOUND {
+  template <class Self_, class Given_>
+  Self_ assume_role(this Self_&& me, const Given_& given,
+      tf::Location where = tf::Location::current()) {
     tf::Argument<names::assume_role, tf::Object<AssumeRole>> value(given, where);
-    return tf::store(*this, value);
+    tf::store(me, value);
+    return me;
   }
-  S3& assume_role(std::initializer_list<tfpp::MemberView> given,
-      tf::Location where = tf::Location::current()) & TFPP_LIFETIMEBOUND {
+  template <class Self_>
+  Self_ assume_role(this Self_&& me, std::initializer_list<tfpp::MemberView> given,
+      tf::Location where = tf::Location::current()) {
     tf::Argument<names::assume_role, tf::Object<AssumeRole>> value(given, where);
-    return tf::store(*this, value);
+    tf::store(me, value);
+    return me;
   }
-  S3& assume_role(const s3::AssumeRoleBraces<AssumeRole>& given,
-      tf::Location where = tf::Location::current()) & TFPP_LIFETIMEBOUND {
+  template <class Self_>
+  Self_ assume_role(this Self_&& me, const s3::AssumeRoleBraces<AssumeRole>& given,
+      tf::Location where = tf::Location::current()) {
     tf::Argument<names::assume_role, tf::Object<AssumeRole>> value(AssumeRole(given.tfpp_required(where)), where);
-    return tf::store(*this, value);
-  }
-  template <class Given_>
-  [[nodiscard]] S3 assume_role(const Given_& given,
-      tf::Location where = tf::Location::current()) && {
-    tf::Argument<names::assume_role, tf::Object<AssumeRole>> value(given, where);
-    return ::std::move(tf::store(*this, value));
-  }
-  [[nodiscard]] S3 assume_role(std::initializer_list<tfpp::MemberView> given,
-      tf::Location where = tf::Location::current()) && {
-    tf::Argument<names::assume_role, tf::Object<AssumeRole>> value(given, where);
-    return ::std::move(tf::store(*this, value));
-  }
-  [[nodiscard]] S3 assume_role(const s3::AssumeRoleBraces<AssumeRole>& given,
-      tf::Location where = tf::Location::current()) && {
-    tf::Argument<names::assume_role, tf::Object<AssumeRole>> value(AssumeRole(given.tfpp_required(where)), where);
-    return ::std::move(tf::store(*this, value));
+    tf::store(me, value);
+    return me;
   }
   TFPP_REMEDY("write assume_role({.role_arn = ...}) with exactly these arguments, or pass [](auto& it) { it.name(x); }")
   void assume_role(...) const volatile TFPP_REFUSED;
 
   /// How many seconds the assumed role's session lasts. Only in OpenTofu.
-  [[deprecated("Use assume_role.duration.")]] S3& assume_role_duration_seconds(
-      tf::Argument<names::assume_role_duration_seconds, tf::Number> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[deprecated("Use assume_role.duration.")]] [[nodiscard]] S3 assume_role_duration_seconds(
-      tf::Argument<names::assume_role_duration_seconds, tf::Number> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  [[deprecated("Use assume_role.duration.")]] Self_ assume_role_duration_seconds(this Self_&& me, tf::Argument<names::assume_role_duration_seconds, tf::Number> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// A JSON policy that narrows what the assumed role may do. Only in OpenTofu.
-  [[deprecated("Use assume_role.policy.")]] S3& assume_role_policy(
-      tf::Argument<names::assume_role_policy, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[deprecated("Use assume_role.policy.")]] [[nodiscard]] S3 assume_role_policy(
-      tf::Argument<names::assume_role_policy, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  [[deprecated("Use assume_role.policy.")]] Self_ assume_role_policy(this Self_&& me, tf::Argument<names::assume_role_policy, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The ARNs of managed policies that narrow what the assumed role may do. Only in OpenTofu.
-  [[deprecated("Use assume_role.policy_arns.")]] S3& assume_role_policy_arns(
-      tf::Argument<names::assume_role_policy_arns, tf::Set<tf::String>> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[deprecated("Use assume_role.policy_arns.")]] [[nodiscard]] S3 assume_role_policy_arns(
-      tf::Argument<names::assume_role_policy_arns, tf::Set<tf::String>> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  [[deprecated("Use assume_role.policy_arns.")]] Self_ assume_role_policy_arns(this Self_&& me, tf::Argument<names::assume_role_policy_arns, tf::Set<tf::String>> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The tags to put on the assumed role's session. Only in OpenTofu.
-  [[deprecated("Use assume_role.tags.")]] S3& assume_role_tags(
-      tf::Argument<names::assume_role_tags, tf::Map<tf::String>> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[deprecated("Use assume_role.tags.")]] [[nodiscard]] S3 assume_role_tags(
-      tf::Argument<names::assume_role_tags, tf::Map<tf::String>> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  [[deprecated("Use assume_role.tags.")]] Self_ assume_role_tags(this Self_&& me, tf::Argument<names::assume_role_tags, tf::Map<tf::String>> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The keys of the tags that chained sessions inherit. Only in OpenTofu.
-  [[deprecated("Use assume_role.transitive_tag_keys.")]] S3& assume_role_transitive_tag_keys(
-      tf::Argument<names::assume_role_transitive_tag_keys, tf::Set<tf::String>> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[deprecated("Use assume_role.transitive_tag_keys.")]] [[nodiscard]] S3 assume_role_transitive_tag_keys(
-      tf::Argument<names::assume_role_transitive_tag_keys, tf::Set<tf::String>> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  [[deprecated("Use assume_role.transitive_tag_keys.")]] Self_ assume_role_transitive_tag_keys(this Self_&& me, tf::Argument<names::assume_role_transitive_tag_keys, tf::Set<tf::String>> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// An IAM role to assume with an identity provider's token.
-  template <class Given_>
-  S3& assume_role_with_web_identity(const Given_& given,
-      tf::Location where = tf::Location::current()) & TFPP_LIFETIMEBOUND {
+  template <class Self_, class Given_>
+  Self_ assume_role_with_web_identity(this Self_&& me, const Given_& given,
+      tf::Location where = tf::Location::current()) {
     tf::Argument<names::assume_role_with_web_identity, tf::Object<AssumeRoleWithWebIdentity>> value(given, where);
-    return tf::store(*this, value);
+    tf::store(me, value);
+    return me;
   }
-  S3& assume_role_with_web_identity(std::initializer_list<tfpp::MemberView> given,
-      tf::Location where = tf::Location::current()) & TFPP_LIFETIMEBOUND {
+  template <class Self_>
+  Self_ assume_role_with_web_identity(this Self_&& me, std::initializer_list<tfpp::MemberView> given,
+      tf::Location where = tf::Location::current()) {
     tf::Argument<names::assume_role_with_web_identity, tf::Object<AssumeRoleWithWebIdentity>> value(given, where);
-    return tf::store(*this, value);
+    tf::store(me, value);
+    return me;
   }
-  S3& assume_role_with_web_identity(const s3::AssumeRoleWithWebIdentityBraces<AssumeRoleWithWebIdentity>& given,
-      tf::Location where = tf::Location::current()) & TFPP_LIFETIMEBOUND {
+  template <class Self_>
+  Self_ assume_role_with_web_identity(this Self_&& me, const s3::AssumeRoleWithWebIdentityBraces<AssumeRoleWithWebIdentity>& given,
+      tf::Location where = tf::Location::current()) {
     tf::Argument<names::assume_role_with_web_identity, tf::Object<AssumeRoleWithWebIdentity>> value(AssumeRoleWithWebIdentity(given.tfpp_required(where)), where);
-    return tf::store(*this, value);
-  }
-  template <class Given_>
-  [[nodiscard]] S3 assume_role_with_web_identity(const Given_& given,
-      tf::Location where = tf::Location::current()) && {
-    tf::Argument<names::assume_role_with_web_identity, tf::Object<AssumeRoleWithWebIdentity>> value(given, where);
-    return ::std::move(tf::store(*this, value));
-  }
-  [[nodiscard]] S3 assume_role_with_web_identity(std::initializer_list<tfpp::MemberView> given,
-      tf::Location where = tf::Location::current()) && {
-    tf::Argument<names::assume_role_with_web_identity, tf::Object<AssumeRoleWithWebIdentity>> value(given, where);
-    return ::std::move(tf::store(*this, value));
-  }
-  [[nodiscard]] S3 assume_role_with_web_identity(const s3::AssumeRoleWithWebIdentityBraces<AssumeRoleWithWebIdentity>& given,
-      tf::Location where = tf::Location::current()) && {
-    tf::Argument<names::assume_role_with_web_identity, tf::Object<AssumeRoleWithWebIdentity>> value(AssumeRoleWithWebIdentity(given.tfpp_required(where)), where);
-    return ::std::move(tf::store(*this, value));
+    tf::store(me, value);
+    return me;
   }
   TFPP_REMEDY("write assume_role_with_web_identity({.role_arn = ...}) with exactly these arguments, or pass [](auto& it) { it.name(x); }")
   void assume_role_with_web_identity(...) const volatile TFPP_REFUSED;
 
   /// The name of the bucket.
   /// Required.
-  S3& bucket(tf::Argument<names::bucket, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 bucket(tf::Argument<names::bucket, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ bucket(this Self_&& me, tf::Argument<names::bucket, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The file that lists the certificate authorities to trust.
-  S3& custom_ca_bundle(
-      tf::Argument<names::custom_ca_bundle, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 custom_ca_bundle(tf::Argument<names::custom_ca_bundle, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ custom_ca_bundle(this Self_&& me, tf::Argument<names::custom_ca_bundle, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Overrides the URL of DynamoDB.
-  [[deprecated("Use endpoints.dynamodb, or lock with use_lockfile.")]] S3& dynamodb_endpoint(
-      tf::Argument<names::dynamodb_endpoint, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[deprecated("Use endpoints.dynamodb, or lock with use_lockfile.")]] [[nodiscard]] S3 dynamodb_endpoint(
-      tf::Argument<names::dynamodb_endpoint, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  [[deprecated("Use endpoints.dynamodb, or lock with use_lockfile.")]] Self_ dynamodb_endpoint(this Self_&& me, tf::Argument<names::dynamodb_endpoint, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The DynamoDB table that holds the locks.
-  [[deprecated("Use use_lockfile.")]] S3& dynamodb_table(
-      tf::Argument<names::dynamodb_table, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[deprecated("Use use_lockfile.")]] [[nodiscard]] S3 dynamodb_table(
-      tf::Argument<names::dynamodb_table, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  [[deprecated("Use use_lockfile.")]] Self_ dynamodb_table(this Self_&& me, tf::Argument<names::dynamodb_table, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Overrides the URL that serves EC2 instance metadata.
-  S3& ec2_metadata_service_endpoint(
-      tf::Argument<names::ec2_metadata_service_endpoint, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 ec2_metadata_service_endpoint(
-      tf::Argument<names::ec2_metadata_service_endpoint, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ ec2_metadata_service_endpoint(this Self_&& me, tf::Argument<names::ec2_metadata_service_endpoint, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Whether instance metadata is read over IPv4 or IPv6.
-  S3& ec2_metadata_service_endpoint_mode(
-      tf::Argument<names::ec2_metadata_service_endpoint_mode, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 ec2_metadata_service_endpoint_mode(
-      tf::Argument<names::ec2_metadata_service_endpoint_mode, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ ec2_metadata_service_endpoint_mode(this Self_&& me, tf::Argument<names::ec2_metadata_service_endpoint_mode, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Has the server encrypt the stored state.
-  S3& encrypt(tf::Argument<names::encrypt, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 encrypt(tf::Argument<names::encrypt, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ encrypt(this Self_&& me, tf::Argument<names::encrypt, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Overrides the URL of S3.
-  [[deprecated("Use endpoints.s3.")]] S3& endpoint(
-      tf::Argument<names::endpoint, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[deprecated("Use endpoints.s3.")]] [[nodiscard]] S3 endpoint(
-      tf::Argument<names::endpoint, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  [[deprecated("Use endpoints.s3.")]] Self_ endpoint(this Self_&& me, tf::Argument<names::endpoint, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Overrides the URLs of AWS services.
-  S3& endpoints(tf::Argument<names::endpoints, tf::Object<Endpoints>> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 endpoints(tf::Argument<names::endpoints, tf::Object<Endpoints>> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ endpoints(this Self_&& me, tf::Argument<names::endpoints, tf::Object<Endpoints>> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The external ID that the assumed role's trust policy expects. Only in OpenTofu.
-  [[deprecated("Use assume_role.external_id.")]] S3& external_id(
-      tf::Argument<names::external_id, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[deprecated("Use assume_role.external_id.")]] [[nodiscard]] S3 external_id(
-      tf::Argument<names::external_id, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  [[deprecated("Use assume_role.external_id.")]] Self_ external_id(this Self_&& me, tf::Argument<names::external_id, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The AWS accounts that must never be used.
-  S3& forbidden_account_ids(
-      tf::Argument<names::forbidden_account_ids, tf::Set<tf::String>> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 forbidden_account_ids(
-      tf::Argument<names::forbidden_account_ids, tf::Set<tf::String>> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ forbidden_account_ids(this Self_&& me, tf::Argument<names::forbidden_account_ids, tf::Set<tf::String>> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Puts the bucket name in the URL's path rather than its host name.
-  [[deprecated("Use use_path_style.")]] S3& force_path_style(
-      tf::Argument<names::force_path_style, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[deprecated("Use use_path_style.")]] [[nodiscard]] S3 force_path_style(
-      tf::Argument<names::force_path_style, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  [[deprecated("Use use_path_style.")]] Self_ force_path_style(this Self_&& me, tf::Argument<names::force_path_style, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The proxy that HTTP traffic goes through.
-  S3& http_proxy(tf::Argument<names::http_proxy, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 http_proxy(tf::Argument<names::http_proxy, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ http_proxy(this Self_&& me, tf::Argument<names::http_proxy, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The proxy that HTTPS traffic goes through.
-  S3& https_proxy(tf::Argument<names::https_proxy, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 https_proxy(tf::Argument<names::https_proxy, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ https_proxy(this Self_&& me, tf::Argument<names::https_proxy, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Overrides the URL of IAM.
-  [[deprecated("Use endpoints.iam.")]] S3& iam_endpoint(
-      tf::Argument<names::iam_endpoint, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[deprecated("Use endpoints.iam.")]] [[nodiscard]] S3 iam_endpoint(
-      tf::Argument<names::iam_endpoint, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  [[deprecated("Use endpoints.iam.")]] Self_ iam_endpoint(this Self_&& me, tf::Argument<names::iam_endpoint, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Does not check the server's TLS certificate.
-  S3& insecure(tf::Argument<names::insecure, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 insecure(tf::Argument<names::insecure, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ insecure(this Self_&& me, tf::Argument<names::insecure, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The name of the object that holds the state.
   /// Required.
-  S3& key(tf::Argument<names::key, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 key(tf::Argument<names::key, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ key(this Self_&& me, tf::Argument<names::key, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The KMS key that encrypts the state.
-  S3& kms_key_id(tf::Argument<names::kms_key_id, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 kms_key_id(tf::Argument<names::kms_key_id, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ kms_key_id(this Self_&& me, tf::Argument<names::kms_key_id, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The tags to put on the lock object. Only in OpenTofu.
-  S3& lock_tags(tf::Argument<names::lock_tags, tf::Map<tf::String>> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 lock_tags(tf::Argument<names::lock_tags, tf::Map<tf::String>> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ lock_tags(this Self_&& me, tf::Argument<names::lock_tags, tf::Map<tf::String>> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// How many times to retry a failed request.
-  S3& max_retries(tf::Argument<names::max_retries, tf::Number> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 max_retries(tf::Argument<names::max_retries, tf::Number> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ max_retries(this Self_&& me, tf::Argument<names::max_retries, tf::Number> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The hosts to reach without a proxy, separated by commas.
-  S3& no_proxy(tf::Argument<names::no_proxy, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 no_proxy(tf::Argument<names::no_proxy, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ no_proxy(this Self_&& me, tf::Argument<names::no_proxy, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The profile to read from the AWS configuration and credentials files.
-  S3& profile(tf::Argument<names::profile, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 profile(tf::Argument<names::profile, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ profile(this Self_&& me, tf::Argument<names::profile, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The region the bucket is in.
-  S3& region(tf::Argument<names::region, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 region(tf::Argument<names::region, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ region(this Self_&& me, tf::Argument<names::region, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The retry strategy, standard or adaptive.
-  S3& retry_mode(tf::Argument<names::retry_mode, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 retry_mode(tf::Argument<names::retry_mode, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ retry_mode(this Self_&& me, tf::Argument<names::retry_mode, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The IAM role to assume for access to the state. Only in OpenTofu.
-  [[deprecated("Use assume_role.role_arn.")]] S3& role_arn(
-      tf::Argument<names::role_arn, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[deprecated("Use assume_role.role_arn.")]] [[nodiscard]] S3 role_arn(
-      tf::Argument<names::role_arn, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  [[deprecated("Use assume_role.role_arn.")]] Self_ role_arn(this Self_&& me, tf::Argument<names::role_arn, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The secret half of the access key.
   /// Sensitive: Terraform hides the value in its output.
-  S3& secret_key(tf::Argument<names::secret_key, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 secret_key(tf::Argument<names::secret_key, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ secret_key(this Self_&& me, tf::Argument<names::secret_key, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// A name for the assumed role's session. Only in OpenTofu.
-  [[deprecated("Use assume_role.session_name.")]] S3& session_name(
-      tf::Argument<names::session_name, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[deprecated("Use assume_role.session_name.")]] [[nodiscard]] S3 session_name(
-      tf::Argument<names::session_name, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  [[deprecated("Use assume_role.session_name.")]] Self_ session_name(this Self_&& me, tf::Argument<names::session_name, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The AWS configuration files to read.
-  S3& shared_config_files(
-      tf::Argument<names::shared_config_files, tf::Set<tf::String>> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 shared_config_files(
-      tf::Argument<names::shared_config_files, tf::Set<tf::String>> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ shared_config_files(this Self_&& me, tf::Argument<names::shared_config_files, tf::Set<tf::String>> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The AWS credentials file to read.
-  [[deprecated("Use shared_credentials_files.")]] S3& shared_credentials_file(
-      tf::Argument<names::shared_credentials_file, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[deprecated("Use shared_credentials_files.")]] [[nodiscard]] S3 shared_credentials_file(
-      tf::Argument<names::shared_credentials_file, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  [[deprecated("Use shared_credentials_files.")]] Self_ shared_credentials_file(this Self_&& me, tf::Argument<names::shared_credentials_file, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The AWS credentials files to read.
-  S3& shared_credentials_files(
-      tf::Argument<names::shared_credentials_files, tf::Set<tf::String>> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 shared_credentials_files(
-      tf::Argument<names::shared_credentials_files, tf::Set<tf::String>> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ shared_credentials_files(this Self_&& me, tf::Argument<names::shared_credentials_files, tf::Set<tf::String>> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Does not ask STS whether the credentials are valid.
-  S3& skip_credentials_validation(
-      tf::Argument<names::skip_credentials_validation, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 skip_credentials_validation(
-      tf::Argument<names::skip_credentials_validation, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ skip_credentials_validation(this Self_&& me, tf::Argument<names::skip_credentials_validation, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Does not look for credentials in EC2 instance metadata.
-  S3& skip_metadata_api_check(
-      tf::Argument<names::skip_metadata_api_check, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 skip_metadata_api_check(
-      tf::Argument<names::skip_metadata_api_check, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ skip_metadata_api_check(this Self_&& me, tf::Argument<names::skip_metadata_api_check, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Accepts region names that Terraform does not know.
-  S3& skip_region_validation(
-      tf::Argument<names::skip_region_validation, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 skip_region_validation(
-      tf::Argument<names::skip_region_validation, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ skip_region_validation(this Self_&& me, tf::Argument<names::skip_region_validation, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Does not look up the ID of the account.
-  S3& skip_requesting_account_id(
-      tf::Argument<names::skip_requesting_account_id, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 skip_requesting_account_id(
-      tf::Argument<names::skip_requesting_account_id, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ skip_requesting_account_id(this Self_&& me, tf::Argument<names::skip_requesting_account_id, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Uploads without checksums, for servers that do not support them.
-  S3& skip_s3_checksum(tf::Argument<names::skip_s3_checksum, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 skip_s3_checksum(tf::Argument<names::skip_s3_checksum, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ skip_s3_checksum(this Self_&& me, tf::Argument<names::skip_s3_checksum, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Your own key, in Base64, that the server encrypts the state with.
   /// Sensitive: Terraform hides the value in its output.
-  S3& sse_customer_key(
-      tf::Argument<names::sse_customer_key, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 sse_customer_key(tf::Argument<names::sse_customer_key, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ sse_customer_key(this Self_&& me, tf::Argument<names::sse_customer_key, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The tags to put on the state object. Only in OpenTofu.
-  S3& state_tags(tf::Argument<names::state_tags, tf::Map<tf::String>> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 state_tags(tf::Argument<names::state_tags, tf::Map<tf::String>> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ state_tags(this Self_&& me, tf::Argument<names::state_tags, tf::Map<tf::String>> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Overrides the URL of STS.
-  [[deprecated("Use endpoints.sts.")]] S3& sts_endpoint(
-      tf::Argument<names::sts_endpoint, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[deprecated("Use endpoints.sts.")]] [[nodiscard]] S3 sts_endpoint(
-      tf::Argument<names::sts_endpoint, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  [[deprecated("Use endpoints.sts.")]] Self_ sts_endpoint(this Self_&& me, tf::Argument<names::sts_endpoint, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The region that STS requests go to.
-  S3& sts_region(tf::Argument<names::sts_region, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 sts_region(tf::Argument<names::sts_region, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ sts_region(this Self_&& me, tf::Argument<names::sts_region, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The session token that comes with temporary credentials.
   /// Sensitive: Terraform hides the value in its output.
-  S3& token(tf::Argument<names::token, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 token(tf::Argument<names::token, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ token(this Self_&& me, tf::Argument<names::token, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Connects to endpoints that support both IPv4 and IPv6.
-  S3& use_dualstack_endpoint(
-      tf::Argument<names::use_dualstack_endpoint, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 use_dualstack_endpoint(
-      tf::Argument<names::use_dualstack_endpoint, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ use_dualstack_endpoint(this Self_&& me, tf::Argument<names::use_dualstack_endpoint, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Connects to the FIPS versions of AWS services.
-  S3& use_fips_endpoint(
-      tf::Argument<names::use_fips_endpoint, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 use_fips_endpoint(tf::Argument<names::use_fips_endpoint, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ use_fips_endpoint(this Self_&& me, tf::Argument<names::use_fips_endpoint, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Locks the state with an object stored next to it.
-  S3& use_lockfile(tf::Argument<names::use_lockfile, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 use_lockfile(tf::Argument<names::use_lockfile, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ use_lockfile(this Self_&& me, tf::Argument<names::use_lockfile, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Puts the bucket name in the URL's path rather than its host name.
-  S3& use_path_style(tf::Argument<names::use_path_style, tf::Bool> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 use_path_style(tf::Argument<names::use_path_style, tf::Bool> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ use_path_style(this Self_&& me, tf::Argument<names::use_path_style, tf::Bool> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// The folder that holds the states of workspaces other than the default.
-  S3& workspace_key_prefix(
-      tf::Argument<names::workspace_key_prefix, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] S3 workspace_key_prefix(
-      tf::Argument<names::workspace_key_prefix, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ workspace_key_prefix(this Self_&& me, tf::Argument<names::workspace_key_prefix, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
 };
 

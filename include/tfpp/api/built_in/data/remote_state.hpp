@@ -62,40 +62,34 @@ struct RemoteState
   template <class = void> explicit RemoteState(std::string_view, const remote_state::RemoteStateBraces<RemoteState>&);
 
   /// Required.
-  RemoteState& backend(
-      tf::Argument<names::backend, tf::String, tf::required> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] RemoteState backend(
-      tf::Argument<names::backend, tf::String, tf::required> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ backend(this Self_&& me, tf::Argument<names::backend, tf::String, tf::required> value) {
+    tf::store(me, value);
+    return me;
   }
   using Base::backend;
 
-  RemoteState& config(tf::Argument<names::config, tf::Any> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] RemoteState config(tf::Argument<names::config, tf::Any> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ config(this Self_&& me, tf::Argument<names::config, tf::Any> value) {
+    tf::store(me, value);
+    return me;
   }
   using Base::config;
 
-  RemoteState& defaults(tf::Argument<names::defaults, tf::Any> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] RemoteState defaults(tf::Argument<names::defaults, tf::Any> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ defaults(this Self_&& me, tf::Argument<names::defaults, tf::Any> value) {
+    tf::store(me, value);
+    return me;
   }
   using Base::defaults;
 
-  RemoteState& outputs(tf::ReadOnly<names::outputs>) const;
+  void outputs(tf::ReadOnly<names::outputs>) const;
   using Base::outputs;
 
-  RemoteState& workspace(tf::Argument<names::workspace, tf::String> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] RemoteState workspace(tf::Argument<names::workspace, tf::String> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ workspace(this Self_&& me, tf::Argument<names::workspace, tf::String> value) {
+    tf::store(me, value);
+    return me;
   }
   using Base::workspace;
 };

@@ -121,4 +121,11 @@ constexpr std::size_t offset_in_json_string(std::string_view quoted, std::size_t
   return at;
 }
 
+/// Returns the offset of the quote that closes the string at `begin`, or of the end of its line.
+inline std::size_t closing_quote(std::string_view text, std::size_t begin) noexcept {
+  std::size_t at = begin + 1;
+  while (at < text.size() && text[at] != '"' && text[at] != '\n') at += text[at] == '\\' ? 2U : 1U;
+  return at;
+}
+
 }  // namespace tfpp::detail

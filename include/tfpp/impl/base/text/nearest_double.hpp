@@ -20,8 +20,8 @@ inline std::optional<double> nearest_double(std::string_view number) {
   if (std::from_chars(number.data(), number.data() + number.size(), value).ec != std::errc())
     return std::nullopt;
 #else
-  // libc++ before version 20 has no from_chars for double. strtod expects the locale's decimal
-  // point.
+  // Apple's libc++ has no from_chars for double before macOS 26. strtod expects the locale's
+  // decimal point.
   std::string local(number);
   if (const auto point = local.find('.'); point != std::string::npos)
     local.replace(point, 1, std::localeconv()->decimal_point);

@@ -22,8 +22,8 @@ inline constexpr std::string_view unknown_key = "[*]";
 inline constexpr std::string_view absent_key = "[]";
 
 inline bool has_key(const InstanceAddress& address, std::string_view key) {
-  return std::any_of(address.steps.begin(), address.steps.end(),
-                     [&](const InstanceAddress::Step& step) { return step.key == key; });
+  return std::ranges::any_of(address.steps,
+                             [&](const InstanceAddress::Step& step) { return step.key == key; });
 }
 
 /// Returns whether a key is that of a single block, or of the first instance of `count`.

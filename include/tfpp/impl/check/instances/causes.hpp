@@ -70,8 +70,7 @@ struct Causes {
   /// Returns whether the unknown parts are certain to be known in a real plan.
   [[nodiscard]] bool are_only_unmocked_data() const noexcept {
     return flags == (other | offline) && !notes.empty() && notes.size() < most_notes &&
-           std::all_of(
-               notes.begin(), notes.end(), [](const Note* note) { return note->is_unmocked_data; });
+           std::ranges::all_of(notes, [](const Note* note) { return note->is_unmocked_data; });
   }
 
   /// @pre `is_unknown_in_real_plan()`
@@ -83,7 +82,7 @@ struct Causes {
   void add(const Causes& more) {
     flags |= more.flags;
     for (const Note* note : more.notes) {
-      if (std::find(notes.begin(), notes.end(), note) != notes.end()) continue;
+      if (std::ranges::find(notes, note) != notes.end()) continue;
       notes.insert(note->is_about_library ? notes.begin() : notes.end(), note);
       if (notes.size() > most_notes) notes.pop_back();
     }

@@ -127,10 +127,9 @@ struct InstanceList {
     if (kind == Kind::by_count) return (std::min)(count_of(index).value_or(all.size()), all.size());
     const EvaluatedValue key = convert(index, EvaluatedType::string()).value;
     if (!key.has_content()) return all.size();
-    const auto found = std::lower_bound(all.begin(), all.end(), key.as_string(),
-                                        [](const Instance& one, const std::string& wanted) {
-                                          return one.index.as_string() < wanted;
-                                        });
+    const auto found = std::ranges::lower_bound(
+        all, key.as_string(), {},
+        [](const Instance& one) -> decltype(auto) { return one.index.as_string(); });
     if (found == all.end() || found->index.as_string() != key.as_string()) return all.size();
     return static_cast<std::size_t>(found - all.begin());
   }

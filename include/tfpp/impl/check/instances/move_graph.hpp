@@ -118,7 +118,7 @@ class MoveGraph {
       const InstanceAddress next = origins[i];
       tos_.for_each_around(next, [&](std::size_t statement) {
         InstanceAddress origin = statements_[statement].undone(next);
-        if (std::find(origins.begin(), origins.end(), origin) == origins.end())
+        if (std::ranges::find(origins, origin) == origins.end())
           origins.push_back(std::move(origin));
       });
     }

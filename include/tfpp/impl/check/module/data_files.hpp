@@ -108,9 +108,8 @@ class ModuleDataFiles {
 
   static bool leads_through_init(std::string_view path) {
     const std::filesystem::path names = filesystem_path(path);
-    return std::any_of(names.begin(), names.end(), [](const std::filesystem::path& name) {
-      return is_from_init(PathText(name));
-    });
+    return std::ranges::any_of(
+        names, [](const std::filesystem::path& name) { return is_from_init(PathText(name)); });
   }
 
   [[nodiscard]] bool is_distributed(std::string_view path) const {

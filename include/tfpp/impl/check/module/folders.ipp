@@ -30,9 +30,9 @@ TFPP_INLINE CheckedModule checked_module(const LoadedDirectory& directory,
     files.push_back({&file.document, file.is_override});
 
   // A directory with only test files tests a module that is located elsewhere.
-  const bool has_configuration = std::any_of(
-      files.begin(), files.end(),
-      [](const CheckedFile& file) { return file.document->kind() == FileKind::configuration; });
+  const bool has_configuration = std::ranges::any_of(files, [](const CheckedFile& file) {
+    return file.document->kind() == FileKind::configuration;
+  });
   const bool is_whole = has_configuration && has_all_blocks;
   return {directory.partial(), std::move(files), target, directory.path(), is_whole};
 }

@@ -38,7 +38,7 @@ class InstalledSource {
     add_directories(parts.subdirectory());
     for (const std::string_view parameter : nonempty_parts(parts.query(), '&'))
       query_.push_back(decoded(parameter));
-    std::sort(query_.begin(), query_.end());
+    std::ranges::sort(query_);
   }
 
   friend bool operator==(const InstalledSource&, const InstalledSource&) = default;

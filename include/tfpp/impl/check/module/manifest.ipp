@@ -48,8 +48,7 @@ TFPP_INLINE std::string ModuleManifest::read(const std::string& path) {
       return "an entry has no valid \"Dir\"";
     if (!entry.version.empty() && !is_version(entry.version))
       return "an entry has an invalid \"Version\"";
-    if (!is_remote_source(entry.source) || std::count(key.begin(), key.end(), '.') >= max_depth)
-      continue;
+    if (!is_remote_source(entry.source) || std::ranges::count(key, '.') >= max_depth) continue;
     if (!entries_.emplace(std::move(key), std::move(entry)).second)
       return "two entries have the same \"Key\"";
   }

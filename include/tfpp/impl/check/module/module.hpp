@@ -35,6 +35,14 @@
 
 namespace tfpp::detail {
 
+/// Identifies a provider configuration within a module.
+struct ProviderKey {
+  std::string source;
+  std::string alias;
+
+  friend auto operator<=>(const ProviderKey&, const ProviderKey&) = default;
+};
+
 /// Returns whether two grammar rows have the same block type name, wherever they are nested.
 inline bool is_row_named(const grammar::BlockType& row, const grammar::BlockType& like) noexcept {
   return row.name == like.name;
@@ -108,16 +116,15 @@ class CheckedModule {
   [[nodiscard]] const std::map<std::string, std::string>& provider_sources() const noexcept {
     return provider_sources_;
   }
-  /// Returns what identifies a provider configuration within a module: its source and its alias.
-  [[nodiscard]] std::string provider_key(const ProviderName& provider) const;
-  /// Returns the `provider` block with that key, if there is one. Constant time on average.
-  [[nodiscard]] BlockView find_provider(const std::string& key) const;
+  [[nodiscard]] ProviderKey provider_key(const ProviderName& provider) const;
+  /// Returns the `provider` block with that key, if there is one.
+  [[nodiscard]] BlockView find_provider(const ProviderKey& key) const;
   [[nodiscard]] BlockView find_provider(const ProviderName& provider) const {
     return find_provider(provider_key(provider));
   }
   /// Returns the reference that a `call` of this module passes for a configuration, or nothing.
   [[nodiscard]] std::string_view passed_provider(const BlockView& call,
-                                                 const std::string& key) const;
+                                                 const ProviderKey& key) const;
 
   /// A data source that only one `check` may refer to.
   struct ScopedData {
@@ -180,7 +187,7 @@ class CheckedModule {
   DocumentIndex documents_{};
   std::unordered_map<std::string, ScopedData> scoped_{};
   std::map<std::string, std::string> provider_sources_{};
-  std::unordered_map<std::string, BlockView> providers_{};
+  std::map<ProviderKey, BlockView> providers_{};
   mutable std::unordered_map<NodeRef, Repetition, NodeHash> repetitions_{};
   mutable std::unordered_map<std::string, TypeConstraint> constraints_{};
   mutable std::optional<std::unordered_set<std::string_view>> resource_types_{};

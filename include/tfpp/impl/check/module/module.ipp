@@ -57,21 +57,21 @@ TFPP_INLINE CheckedModule::CheckedModule(const Document& merged, std::vector<Che
   }
 }
 
-TFPP_INLINE std::string CheckedModule::provider_key(const ProviderName& provider) const {
+TFPP_INLINE ProviderKey CheckedModule::provider_key(const ProviderName& provider) const {
   const auto found = provider_sources_.find(std::string(provider.name));
   const std::string source = found == provider_sources_.end()
                                  ? ProviderSource::implied(provider.name).text()
                                  : found->second;
-  return joined({source, " ", provider.alias});
+  return {source, std::string(provider.alias)};
 }
 
-TFPP_INLINE BlockView CheckedModule::find_provider(const std::string& key) const {
+TFPP_INLINE BlockView CheckedModule::find_provider(const ProviderKey& key) const {
   const auto found = providers_.find(key);
   return found == providers_.end() ? BlockView() : found->second;
 }
 
 TFPP_INLINE std::string_view CheckedModule::passed_provider(const BlockView& call,
-                                                            const std::string& key) const {
+                                                            const ProviderKey& key) const {
   for (const ObjectMember& passed : if_literal(call.get("providers")).members())
     if (provider_key(provider_name(passed.name)) == key) return text_in(passed.value);
   return {};

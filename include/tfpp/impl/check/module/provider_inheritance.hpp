@@ -20,21 +20,19 @@ inline bool has_settings(const BlockView& block) {
 
 /// Returns the `provider_key` in the `caller` of the configuration that has `key` in the module
 /// that it calls, or nothing if that module has its own. Even an empty block inherits nothing.
-inline std::optional<std::string> key_in_caller(const CheckedModule& caller, const BlockView& call,
+inline std::optional<ProviderKey> key_in_caller(const CheckedModule& caller, const BlockView& call,
                                                 const CheckedModule& called,
-                                                const std::string& key) {
+                                                const ProviderKey& key) {
   if (const std::string_view passed = called.passed_provider(call, key); !passed.empty())
     return caller.provider_key(provider_name(passed));
-  const bool has_alias = !key.ends_with(' ');
-  if (has_alias || called.find_provider(key)) return std::nullopt;
+  if (!key.alias.empty() || called.find_provider(key)) return std::nullopt;
   return key;
 }
 
 /// Returns a name for the configuration with `key` that no other in `module` has. That is the
 /// source address if the module uses the provider's usual name for another provider.
-inline std::string configuration_name(const CheckedModule& module, const std::string& key) {
-  const std::string source = key.substr(0, key.rfind(' '));
-  const std::string alias = key.substr(source.size() + 1);
+inline std::string configuration_name(const CheckedModule& module, const ProviderKey& key) {
+  const auto& [source, alias] = key;
   if (const BlockView block = module.find_provider(key))
     return ModuleProviders::joined_name(block.label(0), alias);
   for (const auto& [name, required] : module.provider_sources())

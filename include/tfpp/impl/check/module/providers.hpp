@@ -20,7 +20,7 @@ class ModuleProviders {
         for (const ArgumentView& entry : required.arguments()) add_aliases(entry);
       }
     }
-    std::unordered_set<std::string> own;
+    std::set<ProviderKey> own;
     for (const BlockView& block : module.merged().blocks(grammar::provider_block.name)) {
       const std::string name = joined_name(block.label(0), alias_of(block));
       (is_empty(block) ? empty_ : configured_).insert(name);
@@ -55,8 +55,8 @@ class ModuleProviders {
   [[nodiscard]] const std::set<std::string>& expected() const noexcept { return expected_; }
   /// Returns the configurations that its calls pass, and for which it has no provider block.
   [[nodiscard]] const std::set<std::string>& passed_on() const noexcept { return passed_on_; }
-  /// Returns the same text for one configuration under each local name of its provider.
-  [[nodiscard]] std::string identity_of(const std::string& configuration) const {
+  /// Returns the same key for one configuration under each local name of its provider.
+  [[nodiscard]] ProviderKey identity_of(const std::string& configuration) const {
     return module_.provider_key(provider_name(configuration));
   }
   /// Returns the configurations defined by non-empty provider blocks.

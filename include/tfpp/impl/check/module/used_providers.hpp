@@ -6,10 +6,10 @@
 
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <unordered_map>
-#include <unordered_set>
 #include <utility>
 
 namespace tfpp::detail {
@@ -20,15 +20,15 @@ class UsedProviders {
   /// Takes time linear in the number of blocks.
   explicit UsedProviders(const CheckedModule& module);
 
-  [[nodiscard]] bool has(const std::string& key) const { return used_.contains(key); }
-  [[nodiscard]] const std::unordered_set<std::string>& all() const noexcept { return used_; }
+  [[nodiscard]] bool has(const ProviderKey& key) const { return used_.contains(key); }
+  [[nodiscard]] const std::set<ProviderKey>& all() const noexcept { return used_; }
 
  private:
   /// @param type the resource type, whose prefix names the default provider
   void add(const BlockView& block, std::string_view type);
 
   const CheckedModule& module_;
-  std::unordered_set<std::string> used_{};
+  std::set<ProviderKey> used_{};
 };
 
 /// Returns the module that a `module` block calls, or null if it is unknown.
@@ -55,8 +55,8 @@ class ProviderUsage {
   std::optional<UsedProviders> used_{};
   /// The configurations that each child module uses.
   std::unordered_map<const CheckedModule*, UsedProviders> children_{};
-  std::unordered_set<std::string> passed_{};
-  std::unordered_set<std::string> inherited_{};
+  std::set<ProviderKey> passed_{};
+  std::set<ProviderKey> inherited_{};
   bool has_unknown_child_ = false;
   /// Caches `is_used` for each provider block.
   std::unordered_map<NodeRef, bool, NodeHash> known_{};

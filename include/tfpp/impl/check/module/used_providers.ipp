@@ -44,7 +44,7 @@ TFPP_INLINE bool ProviderUsage::find_use(const BlockView& provider) {
       add_call(call);
   }
   const std::string_view alias = alias_of(provider);
-  const std::string key = module_.provider_key({provider.label(0), alias});
+  const ProviderKey key = module_.provider_key({provider.label(0), alias});
   return has_unknown_child_ || used_->has(key) || passed_.contains(key) ||
          (alias.empty() && inherited_.contains(key));
 }

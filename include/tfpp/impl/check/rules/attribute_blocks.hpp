@@ -89,7 +89,7 @@ class AttributeBlockCheck : public RuleCheck {
       const auto has_list = [&](const BlockView& other) {
         return !is_same_block(other, part) && has_argument(other, name);
       };
-      if (std::none_of(parts.begin(), parts.end(), has_list)) continue;
+      if (std::ranges::none_of(parts, has_list)) continue;
       problems_.add(
           {rules::unsupported_block,
            joined({"\"", name,
@@ -152,7 +152,7 @@ class AttributeBlockCheck : public RuleCheck {
       const std::string subject = subject_of(reference);
       const auto& names = loop.iterators;
       if (is_reported || visible_.contains(subject) ||
-          std::find(names.begin(), names.end(), reference.text()) != names.end())
+          std::ranges::find(names, reference.text()) != names.end())
         return;
       is_reported = true;
       const std::string_view type = loop.dynamic.label(0);

@@ -16,6 +16,8 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <span>
@@ -34,7 +36,8 @@ namespace tfpp::detail {
 class CycleCheck : public RuleCheck {
  public:
   explicit CycleCheck(const RuleContext& context)
-      : CycleCheck(context.module, context.overrides, &context.children, context.problems) {
+      : CycleCheck(context.module, context.overrides, &context.children, context.problems,
+                   std::make_shared<SuppliedKeys>()) {
     folders_ = &context.folders;
   }
 
@@ -79,12 +82,15 @@ class CycleCheck : public RuleCheck {
 
  private:
   using Edge = DependencyGraph::Edge;
-  static constexpr char supplied_mark = '^';
+  using SuppliedKeys = std::map<std::string, ProviderKey, std::less<>>;
 
   /// @param children null if the graph is built for the module's caller
   CycleCheck(const CheckedModule& module, const Overrides& overrides, const ChildModules* children,
-             CheckProblems& problems)
-      : RuleCheck(module, problems), overrides_(overrides), children_(children) {
+             CheckProblems& problems, std::shared_ptr<SuppliedKeys> supplied)
+      : RuleCheck(module, problems),
+        overrides_(overrides),
+        children_(children),
+        supplied_(std::move(supplied)) {
     for (const CheckedFile& file : module.files()) {
       if (file.document->kind() != FileKind::configuration) continue;
       for (const BlockView& block : file.document->blocks()) add_implied(block);
@@ -131,11 +137,12 @@ class CycleCheck : public RuleCheck {
   }
   /// In a child module, a configuration that the caller supplies has a marked name. In the checked
   /// module, one without a block has an empty name.
-  std::string configuration_node(const std::string& key) {
+  std::string configuration_node(const ProviderKey& key) {
     const BlockView block = module_.find_provider(key);
     if (block && (!is_child() || has_settings(block)))
       return provider_node({block.label(0), alias_of(block)});
-    return is_child() ? supplied_mark + key : "";
+    if (!is_child()) return {};
+    return supplied_->emplace(joined({"^", key.source, " ", key.alias}), key).first->first;
   }
   std::string configuration_node(const ProviderName& provider) {
     return configuration_node(module_.provider_key(provider));
@@ -293,9 +300,9 @@ class CycleCheck : public RuleCheck {
     for (const Edge& edge : inner.edges()) {
       const std::string from = joined({prefix, inner.name(edge.from)});
       const std::string_view to = inner.name(edge.to);
-      if (!to.starts_with(supplied_mark)) {
+      if (const auto key = supplied_->find(to); key == supplied_->end()) {
         add(from, joined({prefix, to}), {});
-      } else if (const std::string provider = supplied_by(call, child, std::string(to.substr(1)));
+      } else if (const std::string provider = supplied_by(call, child, key->second);
                  !provider.empty()) {
         add(from, provider, {});
         add(end_of_call_node(call.label(0)), provider, {});
@@ -305,8 +312,8 @@ class CycleCheck : public RuleCheck {
 
   /// Returns the node of the configuration that a called module gets for `key`, if there is one.
   std::string supplied_by(const BlockView& call, const CheckedModule& child,
-                          const std::string& key) {
-    const std::optional<std::string> outer = key_in_caller(module_, call, child, key);
+                          const ProviderKey& key) {
+    const std::optional<ProviderKey> outer = key_in_caller(module_, call, child, key);
     return outer ? configuration_node(*outer) : "";
   }
 
@@ -317,7 +324,7 @@ class CycleCheck : public RuleCheck {
     if (!is_new) return graph;
     const Overrides overrides(child);
     CheckProblems ignored;
-    CycleCheck inner(child, overrides, nullptr, ignored);
+    CycleCheck inner(child, overrides, nullptr, ignored, supplied_);
     for (const CheckedFile& file : child.files()) {
       if (file.document->kind() != FileKind::configuration) continue;
       visit_values(*file.document, [&](const ValuePosition& position) {
@@ -438,6 +445,8 @@ class CycleCheck : public RuleCheck {
   /// Whether a call has an expression in a nested block, which its end may not depend on.
   bool has_nested_call_value_ = false;
   std::unordered_map<const CheckedModule*, DependencyGraph> child_graphs_{};
+  /// The configurations that callers supply, by their nodes here and in the graphs of children.
+  std::shared_ptr<SuppliedKeys> supplied_;
   /// Provider source addresses, by local name.
   std::unordered_map<std::string, std::string> sources_{};
 };

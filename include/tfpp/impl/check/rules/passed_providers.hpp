@@ -7,6 +7,7 @@
 #include <tfpp/impl/check/module/report.hpp>
 #include <tfpp/impl/files/schema/provider_source.hpp>
 
+#include <set>
 #include <string>
 #include <string_view>
 #include <unordered_set>
@@ -30,7 +31,7 @@ class PassedProviderCheck {
   /// @param leads_to_provider whether a module further down has a provider configuration
   void check(const BlockView& call, FunctionRef<bool()> leads_to_provider) {
     std::unordered_set<std::string> passed;
-    std::unordered_set<std::string> given;
+    std::set<ProviderKey> given;
     for (const ObjectMember& member : if_literal(overrides_.get(call, "providers")).members()) {
       const ProviderName name = provider_name(member.name);
       passed.insert(ModuleProviders::joined_name(name.name, name.alias));

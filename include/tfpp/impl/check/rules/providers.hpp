@@ -9,10 +9,11 @@
 #include <tfpp/impl/language/syntax/version_matching.hpp>
 
 #include <cstddef>
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
-#include <unordered_map>
 #include <unordered_set>
 #include <utility>
 
@@ -103,7 +104,7 @@ class ProviderCheck : public RuleCheck {
     }
     if (!source.is_built_in() || source.type == built_in_provider) return;
     // Terraform parses an overridden source, but does not look for the provider.
-    if (!module_.provider_key({name, {}}).starts_with(source.text() + " ")) return;
+    if (module_.provider_key({name, {}}).source != source.text()) return;
     problems_.add({rules::built_in_provider,
                    "The only built-in provider is terraform. Other providers have a source such as "
                    "hashicorp/aws."},
@@ -143,7 +144,7 @@ class ProviderCheck : public RuleCheck {
   void check_passed(const ValueReader& reference) {
     const ProviderName name = provider_name(text_in(reference));
     if (!name.alias.empty()) return check_alias(reference);
-    const std::string key = module_.provider_key(name);
+    const ProviderKey key = module_.provider_key(name);
     if (name.name.empty() || configured_.contains(key) || names_.contains(key)) return;
     problems_.add({rules::undeclared_provider_configuration,
                    joined({"This module has no configuration of the provider \"", name.name,
@@ -171,14 +172,14 @@ class ProviderCheck : public RuleCheck {
   }
 
   /// Returns the configurations that every call of this module passes to it.
-  const std::unordered_set<std::string>& passed_by_all() {
+  const std::set<ProviderKey>& passed_by_all() {
     if (passed_) return *passed_;
     const auto add_calls = [this](const CheckedModule& caller) {
       for (const BlockView& call : caller.merged().blocks(grammar::module_block.name)) {
         if (folders_.child_of(caller, call) != &module_) continue;
-        std::unordered_set<std::string> common;
+        std::set<ProviderKey> common;
         for (const ObjectMember& member : if_literal(call.get("providers")).members()) {
-          std::string key = module_.provider_key(provider_name(member.name));
+          ProviderKey key = module_.provider_key(provider_name(member.name));
           if (!passed_ || passed_->contains(key)) common.insert(std::move(key));
         }
         passed_ = std::move(common);
@@ -211,7 +212,7 @@ class ProviderCheck : public RuleCheck {
 
   /// Warns if the provider that a resource type implies is required under another local name.
   void check_implied_name(const BlockView& block, std::string_view name) {
-    const std::string key = module_.provider_key({name, {}});
+    const ProviderKey key = module_.provider_key({name, {}});
     const auto other = names_.find(key);
     if (other == names_.end() || other->second == name || !implied_.insert(key).second) return;
     report_repeated(name, part_of(block), {other->second, {}});
@@ -253,13 +254,13 @@ class ProviderCheck : public RuleCheck {
   bool is_root_;
   const CheckedModule& root_;
   ModuleFolders& folders_;
-  std::optional<std::unordered_set<std::string>> passed_{};
+  std::optional<std::set<ProviderKey>> passed_{};
   /// Requirements by source address.
-  std::unordered_map<std::string, Requirement> required_{};
-  std::unordered_map<std::string, std::string> names_{};
+  std::map<ProviderKey, Requirement> required_{};
+  std::map<ProviderKey, std::string> names_{};
   /// The sources that resource types imply under a second name.
-  std::unordered_set<std::string> implied_{};
-  std::unordered_set<std::string> configured_{};
+  std::set<ProviderKey> implied_{};
+  std::set<ProviderKey> configured_{};
   std::string_view last_implied_{};
 };
 

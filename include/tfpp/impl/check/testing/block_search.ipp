@@ -80,8 +80,8 @@ TFPP_INLINE testing::Verdict BlockSearch::some() const {
   }
   if (is_open(outcomes)) return undecided(joined({article(), description_, " matches"}), outcomes);
   if (candidates_.empty()) return {false, nothing_found_()};
-  const Outcome& nearest = *std::min_element(
-      outcomes.differing.begin(), outcomes.differing.end(), [](const Outcome& a, const Outcome& b) {
+  const Outcome& nearest =
+      *std::ranges::min_element(outcomes.differing, [](const Outcome& a, const Outcome& b) {
         return a.record.mismatches().size() < b.record.mismatches().size();
       });
   const std::string name = name_of(*nearest.candidate);

@@ -54,9 +54,8 @@ inline testing::Verdict is_clean(const Diagnostics& found) {
 
 /// Returns how many diagnostics say that a lone root or module needs its project.
 inline std::size_t unchecked_folders(const Diagnostics& found) {
-  return static_cast<std::size_t>(
-      std::count_if(found.begin(), found.end(),
-                    [](const Diagnostic& one) { return one.violates(rules::unchecked_folder); }));
+  return static_cast<std::size_t>(std::ranges::count_if(
+      found, [](const Diagnostic& one) { return one.violates(rules::unchecked_folder); }));
 }
 
 }  // namespace detail

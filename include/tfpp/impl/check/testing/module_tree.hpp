@@ -106,9 +106,9 @@ class ModuleTree {
         return joined({diagnostic.range.file, " was not read; choose OpenTofu as the target"});
     }
     const std::vector<LoadedFile>& files = folder.directory().files();
-    const bool has_configuration = std::any_of(
-        files.begin(), files.end(),
-        [](const LoadedFile& file) { return file.document.kind() == FileKind::configuration; });
+    const bool has_configuration = std::ranges::any_of(files, [](const LoadedFile& file) {
+      return file.document.kind() == FileKind::configuration;
+    });
     if (has_configuration) return {};
     return joined({folder.directory().path(), " has no Terraform files that can be read"});
   }

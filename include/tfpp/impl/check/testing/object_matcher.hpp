@@ -85,8 +85,7 @@ class ObjectRule final : public MatcherRule {
     if (shape.allows_more) return {};
     for (const SchemaItem item : Shape::body_of(shape.type).attributes()) {
       const auto is_it = [&](const Member& member) { return member.name == item.name(); };
-      if (shape.has_flags && item.is_required() &&
-          std::none_of(members_.begin(), members_.end(), is_it))
+      if (shape.has_flags && item.is_required() && std::ranges::none_of(members_, is_it))
         return {joined({shape.name(), " always has ", item.name(), "; add it, or use superset"})};
     }
     return {};

@@ -43,7 +43,7 @@ inline void mark_texts(PlanMarks& marks, ValueRef node, const EvaluatedValue& pl
         has_mark(marks_of(part) | marks_of(*pieces), EvaluatedMarks::sensitive))
       marks.sensitive.push_back(at);
   });
-  std::sort(marks.sensitive.begin(), marks.sensitive.end());
+  std::ranges::sort(marks.sensitive);
 }
 
 /// Emits a value with the placeholder for each unknown part.

@@ -194,7 +194,7 @@ TFPP_INLINE void TestedValue::leave_unset(std::string_view name, const TestedVal
   }
   if (marks_->lacks_schema) {
     doubt_ = "without a schema, the provider may set it";
-  } else if (std::count(marks_->defaults.begin(), marks_->defaults.end(), name) != 0) {
+  } else if (std::ranges::count(marks_->defaults, name) != 0) {
     doubt_ = "the provider may have a default";
   }
 }
@@ -565,7 +565,7 @@ TFPP_INLINE bool TestedValue::has_sensitive_part() const {
                                 : std::ranges::any_of(members(), has_one, &Member::place);
   }
   if (!is_in_plan() || !value_) return false;
-  const auto next = std::lower_bound(marks_->sensitive.begin(), marks_->sensitive.end(), value_);
+  const auto next = std::ranges::lower_bound(marks_->sensitive, value_);
   return next != marks_->sensitive.end() && value_.contains(*next);
 }
 

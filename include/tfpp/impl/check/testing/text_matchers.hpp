@@ -58,8 +58,7 @@ class SubstringRule final : public MatcherRule {
     const auto has_it = [&](const std::string& text) { return text.contains(part_); };
     if (place.form() == Found::text && has_it(place.primitive().as_string())) return;
     const std::optional<OpenText> known = place.open_text();
-    if (!known || std::none_of(known->pieces.begin(), known->pieces.end(), has_it))
-      record.reject(description(), place);
+    if (!known || std::ranges::none_of(known->pieces, has_it)) record.reject(description(), place);
   }
   [[nodiscard]] std::string description() const override {
     std::string out = "a string containing ";
@@ -141,9 +140,8 @@ class RegexRule final : public MatcherRule {
     std::string plain = pattern_;
     std::erase(plain, '\\');
     const std::vector<Reference> all = references(place.reader().as_expr());
-    return std::any_of(all.begin(), all.end(), [&](const Reference& reference) {
-      return plain.contains(reference.address.text());
-    });
+    return std::ranges::any_of(
+        all, [&](const Reference& reference) { return plain.contains(reference.address.text()); });
   }
 
   [[nodiscard]] bool rules_out_start(const std::string& prefix) const {

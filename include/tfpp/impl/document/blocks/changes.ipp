@@ -27,10 +27,4 @@ TFPP_INLINE Removed::Removed(const ValueView& from, const std::source_location& 
   }
 }
 
-TFPP_INLINE Removed& Removed::destroy(bool on,
-                                      const std::source_location& where) & TFPP_LIFETIMEBOUND {
-  edit_block("lifecycle", where, [&](BodyStore& body) { body.set("destroy", on); });
-  return *this;
-}
-
 }  // namespace tfpp

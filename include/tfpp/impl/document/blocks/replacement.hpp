@@ -36,13 +36,6 @@ void set_collection(BodyStore& body, const Name& name, const ValueView& value,
 /// Sets one entry of the object in the argument `name`, and keeps the others.
 void set_entry(BodyStore& body, const Name& name, std::string_view key, const ValueView& value);
 
-/// Like `set_collection`, but returns `block`.
-template <class B>
-B& with_collection(B& block, const Name& name, const ValueView& value, std::source_location where) {
-  set_collection(block, name, value, where);
-  return block;
-}
-
 }  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -16,12 +16,4 @@ TFPP_INLINE Variables::Variables(std::initializer_list<MemberView> values,
   set_once(values);
 }
 
-TFPP_INLINE Run& Run::module(std::string_view source, std::string_view constraint,
-                             const std::source_location& where) & TFPP_LIFETIMEBOUND {
-  Body body;
-  body.set("source", source);
-  if (!constraint.empty()) body.set("version", constraint);
-  return block("module", body, where);
-}
-
 }  // namespace tfpp

@@ -9,9 +9,9 @@
 
 namespace tfpp {
 
-TFPP_INLINE Terraform& Terraform::required_provider(
-    std::string_view local_name, const RequiredProvider& requirement,
-    const std::source_location& where) & TFPP_LIFETIMEBOUND {
+TFPP_INLINE void Terraform::set_requirement(std::string_view local_name,
+                                            const RequiredProvider& requirement,
+                                            const std::source_location& where) {
   if (!requirement.source.empty() && !detail::text::may_be_provider_source(requirement.source)) {
     detail::fail({"required provider \"", local_name, "\" (", detail::to_text(where), "): \"",
                   requirement.source,
@@ -31,16 +31,13 @@ TFPP_INLINE Terraform& Terraform::required_provider(
         detail::joined({"set_in(\"required_providers.", local_name, "\", std::nullopt)"}));
   }
   edit_block("required_providers", where, [&](BodyStore& body) { body.set(local_name, entry); });
-  return *this;
 }
 
-TFPP_INLINE Terraform& Terraform::configuration_aliases(
-    std::string_view local_name, const ValueView& aliases,
-    const std::source_location& where) & TFPP_LIFETIMEBOUND {
+TFPP_INLINE void Terraform::set_aliases(std::string_view local_name, const ValueView& aliases,
+                                        const std::source_location& where) {
   edit_block("required_providers", where, [&](BodyStore& body) {
     detail::set_entry(body, local_name, "configuration_aliases", aliases);
   });
-  return *this;
 }
 
 }  // namespace tfpp

@@ -3,6 +3,7 @@
 
 #include <tfpp/api/expr/references.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/text/replaced_spans.hpp>
 #include <tfpp/impl/document/expr/reference_walk.hpp>
 #include <tfpp/impl/language/syntax/address/object_steps.hpp>
 #include <tfpp/impl/language/syntax/native_text.hpp>
@@ -43,17 +44,13 @@ TFPP_INLINE std::vector<Reference> references_of(const SyntaxTree& tree,
 TFPP_INLINE Expr replace_references(const Expr& e,
                                     FunctionRef<const std::string*(const Reference&)> replacement) {
   const ExprView view = e.view();
-  std::string out;
-  std::size_t done = 0;
-  for (const Reference& reference : references(e)) {
-    const std::string* text = replacement(reference);
-    if (text == nullptr) continue;
-    out.append(view.text, done, reference.begin - done).append(*text);
-    done = reference.end;
-  }
-  if (done == 0) return e;
-  out.append(view.text.substr(done));
-  const Expr parsed = view.is_template ? template_expr(out) : expr(out);
+  detail::text::ReplacedSpans edits(view.text);
+  for (const Reference& reference : references(e))
+    if (const std::string* text = replacement(reference))
+      edits.replace(reference.begin, reference.end, *text);
+  const std::optional<std::string> out = std::move(edits).result();
+  if (!out) return e;
+  const Expr parsed = view.is_template ? template_expr(*out) : expr(*out);
   ExprView result = parsed.view();
   result.suspects = view.suspects;
   // Only the precedence shows that a splat is closed.

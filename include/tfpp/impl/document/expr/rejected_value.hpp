@@ -89,12 +89,6 @@ concept TupleLike = requires { std::tuple_size<T>::value; };
 /// A block or a body. It is a value only if it is also `Referable`.
 template <class T>
 concept BlockLike = std::is_convertible_v<const T*, const BodyStore*>;
-/// A non-copyable range, such as a view that iteration consumes.
-template <class T>
-concept NoncopyableRange = requires(T& t) {
-  t.begin();
-  t.end();
-} && !std::copy_constructible<T>;
 template <class T>
 concept Function = std::is_function_v<std::remove_pointer_t<T>> || requires { &T::operator(); };
 
@@ -163,10 +157,6 @@ void reject_value() {
     static_assert(is_value<T>,
                   "this type can be iterated, but is not a list: convert it to a string, or define "
                   "emit_value(tfpp::ValueSink& sink, const T& t) in its namespace");
-  } else if constexpr (NoncopyableRange<T>) {
-    static_assert(is_value<T>,
-                  "this view can be neither iterated as const nor copied: copy its elements into a "
-                  "std::vector");
   } else if constexpr (requires { requires std::is_const_v<typename T::first_type>; }) {
     static_assert(is_value<T>,
                   "the key of a map must be a string or an integer; for an enum, include "

@@ -6,6 +6,7 @@
 #include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/document/expr/native_printer.hpp>
 
+#include <bit>
 #include <cstddef>
 #include <cstdint>
 #include <source_location>
@@ -28,11 +29,10 @@ inline bool strips_neighbors(std::string_view text) noexcept {
 
 }  // namespace detail
 
-TFPP_INLINE Template& Template::literal(std::string_view text) & TFPP_LIFETIMEBOUND {
+TFPP_INLINE void Template::add_checked(std::string_view text) {
   alive_.check();
   add_text(text);
   text_.add_flags(detail::suspects_in(text));
-  return *this;
 }
 
 TFPP_INLINE void Template::add_text(std::string_view text) {
@@ -47,13 +47,7 @@ TFPP_INLINE void Template::add_text(std::string_view text) {
   add_literal(text, needs);
 }
 
-TFPP_INLINE Template& Template::plain(std::string_view text) & TFPP_LIFETIMEBOUND {
-  alive_.check();
-  text_ += text;
-  return *this;
-}
-
-TFPP_INLINE Template& Template::interpolate(const ValueView& value) & TFPP_LIFETIMEBOUND {
+TFPP_INLINE void Template::add_value(const ValueView& value) {
   alive_.check();
   Inserter inserter(*this);
   if (const unsigned long long* number = value.as_natural()) {
@@ -61,7 +55,6 @@ TFPP_INLINE Template& Template::interpolate(const ValueView& value) & TFPP_LIFET
   } else {
     value.send(inserter);
   }
-  return *this;
 }
 
 TFPP_INLINE void Template::Inserter::number(std::string_view digits) {
@@ -159,7 +152,7 @@ inline bool fill_simple_template(text::ShortText& out, std::string_view format,
   char* to = start;
   std::size_t done = 0;
   for (const ValueView* value = values; placeholders != 0; placeholders &= placeholders - 1) {
-    const auto at = static_cast<std::size_t>(TFPP_LOWEST_BIT(placeholders));
+    const auto at = static_cast<std::size_t>(std::countr_zero(placeholders));
     to = text::put_text(to, {characters + done, at - done});
     done = at + 2;
     if (const Expr* e = value->as_expr()) {

@@ -68,12 +68,25 @@ concept ConstRange = requires(const T& t) {
   t.end();
 };
 
-/// A view that cannot be iterated when const, such as `std::views::filter`. A copy is iterated.
+/// A range that cannot be iterated when const, such as `std::views::filter` or `std::generator`.
 template <class T>
 concept ChangingRange = !ConstRange<T> && requires(T& t) {
   *t.begin();
   t.end();
-} && std::copy_constructible<T>;
+};
+
+/// Returns what to iterate for a parameter `range`. Parameters are const so that they bind
+/// anything, and a range that can be neither copied nor iterated as const is used up.
+template <class T>
+decltype(auto) to_iterate(const T& range) {
+  if constexpr (!ChangingRange<T>) {
+    return range;
+  } else if constexpr (std::copy_constructible<T>) {
+    return T(range);
+  } else {
+    return const_cast<T&>(range);
+  }
+}
 
 template <class T>
 concept Range =
@@ -121,6 +134,29 @@ concept PairLike = requires(const T& pair) {
   pair.second;
 };
 
+/// A tuple of two elements, as `std::views::zip` makes them. An array is a list.
+template <class T>
+concept TupleOfTwo =
+    !PairLike<T> && !Range<T> && requires { requires std::tuple_size<T>::value == 2; };
+
+/// Return the two parts of an entry in a map.
+template <PairLike T>
+const auto& pair_key(const T& entry) noexcept {
+  return entry.first;
+}
+template <PairLike T>
+const auto& pair_value(const T& entry) noexcept {
+  return entry.second;
+}
+template <TupleOfTwo T>
+const auto& pair_key(const T& entry) noexcept {
+  return get<0>(entry);
+}
+template <TupleOfTwo T>
+const auto& pair_value(const T& entry) noexcept {
+  return get<1>(entry);
+}
+
 struct AnyInitializer {
   template <class T>
   operator T() const&&;  // NOLINT(google-explicit-constructor)
@@ -143,13 +179,21 @@ consteval bool has_third_member() {
 }
 
 template <class T>
-concept KeyedRange = Range<T> && PairLike<ElementOf<T>> &&
-                     (requires { typename T::mapped_type; } || !has_third_member<ElementOf<T>>()) &&
-                     (TextLike<std::remove_cvref_t<decltype(std::declval<ElementOf<T>>().first)>> ||
-                      IntegerKeyed<T> || EnumKeyed<T>);
+using KeyOf = std::remove_cvref_t<decltype(pair_key(std::declval<ElementOf<T>>()))>;
+template <class T>
+using MappedOf = std::remove_cvref_t<decltype(pair_value(std::declval<ElementOf<T>>()))>;
+
+/// A view that zips numbers with values. A container of such tuples is more likely a table.
+template <class T>
+concept ZipsIntegerKeys =
+    TupleOfTwo<ElementOf<T>> && text::Integer<KeyOf<T>> && !requires { typename T::value_type; };
 
 template <class T>
-using MappedOf = std::remove_cvref_t<decltype(std::declval<ElementOf<T>>().second)>;
+concept KeyedRange =
+    Range<T> && (TupleOfTwo<ElementOf<T>> || (PairLike<ElementOf<T>> && (requires {
+                                                typename T::mapped_type;
+                                              } || !has_third_member<ElementOf<T>>()))) &&
+    (TextLike<KeyOf<T>> || IntegerKeyed<T> || EnumKeyed<T> || ZipsIntegerKeys<T>);
 
 /// A container whose iteration order is unspecified.
 template <class T>

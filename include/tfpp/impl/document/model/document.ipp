@@ -47,28 +47,12 @@ TFPP_INLINE Document& Document::operator=(Document&& other) noexcept = default;
 // NOLINTEND(cppcoreguidelines-slicing)
 TFPP_INLINE Document::~Document() = default;
 
-TFPP_INLINE Document& Document::comment(std::string_view text) & TFPP_LIFETIMEBOUND {
+TFPP_INLINE void Document::add_comment(std::string_view text) {
   check_changeable();
-  header_.comment(text);
-  return *this;
-}
-
-TFPP_INLINE Document& Document::comment_value(const LiteralView& value) & TFPP_LIFETIMEBOUND {
-  check_changeable();
-  header_.comment_value(value);
-  return *this;
-}
-
-TFPP_INLINE Document& Document::comment_here(std::string_view text) & TFPP_LIFETIMEBOUND {
-  check_changeable();
-  if (detail::holds_values(kind_)) {
-    header_.comment_at_end(text);
-    return *this;
-  }
+  if (detail::holds_values(kind_)) return header_.comment_at_end(text);
   const std::size_t at = tape_.size();
   detail::append_comment(tape_, text, detail::Attachment::none);
   tree_.add_comment(tape_, tape_.cursor<detail::CommentRef>(at));
-  return *this;
 }
 
 TFPP_INLINE void Document::add_block(const detail::BodyStore& block) {

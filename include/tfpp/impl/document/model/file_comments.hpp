@@ -34,8 +34,34 @@ inline bool starts_with_rule(CommentRef comment) noexcept {
   return !is_license_notice(comment) && comment.text().size() >= 3 &&
          comment.text().find_first_not_of("#-=*/~_") >= 3;
 }
-inline bool is_ruled(CommentRef comment) noexcept {
-  return is_native_text(comment) && starts_with_rule(comment);
+
+/// Inside a block, `tfpp:ignore` would take effect.
+inline bool is_plain_text(CommentRef comment) noexcept {
+  return !comment.value() && !comment.may_hold_text("tfpp:ignore") &&
+         (comment.origin().kind == CommentOrigin::program ||
+          comment.origin().kind == CommentOrigin::native);
+}
+
+/// Returns whether a child of the root is a comment that heads the block after it.
+inline bool holds_heading(const Document& document, const BlockTree::Group& group) {
+  if (!group.is_comment || group.blocks_before == 0 || group.blocks_before >= document.size())
+    return false;
+  const auto comment = tape_of(document).cursor<CommentRef>(group.key);
+  return is_plain_text(comment) && comment.attachment() != Attachment::block;
+}
+
+/// Returns whether the comment before the first block is a heading. Only its look tells it from the
+/// header: it starts with a rule, as a later heading does.
+inline bool starts_series(const Document& document, CommentRef first) {
+  if (!is_plain_text(first) || !starts_with_rule(first)) return false;
+  const BlockTree& tree = tree_of(document);
+  for (std::uint32_t id = tree.root().first_child; id != BlockTree::none;
+       id = tree.group(id).next_sibling) {
+    if (holds_heading(document, tree.group(id)) &&
+        starts_with_rule(tape_of(document).cursor<CommentRef>(tree.group(id).key)))
+      return true;
+  }
+  return false;
 }
 
 /// Returns whether `condition` holds for one of the comments between the blocks.
@@ -53,11 +79,10 @@ inline bool has_comment_between(const Document& document, FunctionRef<bool(Comme
 inline CommentRef first_heading(const Document& document) {
   CommentRef last;
   for (const CommentRef comment : header_of(document).items().comments()) last = comment;
-  if (!last || !is_ruled(last)) return {};
-  if (last.attachment() == Attachment::none) return last;
-  // The very first comment of a file is its header, unless it starts a series.
-  if (has_comment_between(document, [](CommentRef other) { return is_ruled(other); })) return last;
-  return {};
+  if (!last) return {};
+  const bool stands_alone =
+      is_native_text(last) && starts_with_rule(last) && last.attachment() == Attachment::none;
+  return stands_alone || starts_series(document, last) ? last : CommentRef();
 }
 
 inline bool is_same_file_comment(CommentRef a, CommentRef b) noexcept {

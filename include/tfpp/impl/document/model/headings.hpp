@@ -27,23 +27,17 @@ class Headings {
     for (const CommentRef comment : header_of(document).items().comments())
       all_.push_back({comment, BlockTree::none, true});
     std::size_t leading = all_.size();
-    bool has_series = false;
     for (std::uint32_t id = tree.root().first_child; id != BlockTree::none;
          id = tree.group(id).next_sibling) {
       const BlockTree::Group& group = tree.group(id);
       if (!group.is_comment) continue;
       const auto comment = tape_of(document).cursor<CommentRef>(group.key);
-      const bool is_between = group.blocks_before != 0 && group.blocks_before < document.size();
-      const bool is_heading =
-          is_between && is_plain_text(comment) && comment.attachment() != Attachment::block;
+      const bool is_heading = holds_heading(document, group);
       all_.push_back({comment, is_heading ? group.blocks_before : BlockTree::none});
       if (group.blocks_before == 0) leading = all_.size();
-      has_series = has_series || (is_heading && starts_with_rule(comment));
       exist_ = exist_ || is_heading;
     }
-    // In native syntax, only its look tells the first heading from the header.
-    if (has_series && leading != 0 && is_plain_text(all_[leading - 1].text) &&
-        starts_with_rule(all_[leading - 1].text))
+    if (leading != 0 && starts_series(document, all_[leading - 1].text))
       all_[leading - 1].block = 0;
   }
 
@@ -51,13 +45,6 @@ class Headings {
   [[nodiscard]] const PlainArray<Comment>& comments() const noexcept { return all_; }
 
  private:
-  /// Inside a block, `tfpp:ignore` would take effect.
-  static bool is_plain_text(CommentRef comment) noexcept {
-    return !comment.value() && !comment.may_hold_text("tfpp:ignore") &&
-           (comment.origin().kind == CommentOrigin::program ||
-            comment.origin().kind == CommentOrigin::native);
-  }
-
   PlainArray<Comment> all_{};
   bool exist_ = false;
 };

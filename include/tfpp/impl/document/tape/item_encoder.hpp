@@ -45,8 +45,7 @@ inline void append_argument_name(Tape& tape, const text::KeyText& name, grammar:
         argument_node(name, reading, flags, node_size(name.view().size())), name.view());
   }
   if (where == nullptr) return;
-  // The padding after the name has room for a location, unless that is as large as Microsoft's.
-  if constexpr (sizeof *where > text::scan_padding) tape.reserve(sizeof *where);
+  static_assert(sizeof *where <= text::scan_padding, "the padding after the name holds it");
   std::memcpy(tape.bytes_at(tape.size()), static_cast<const void*>(where), sizeof *where);
   tape.advance(sizeof *where);
 }

@@ -106,8 +106,7 @@ TFPP_INLINE bool Object::may_have(std::string_view key) {
   return add(hashes_.content.ensure<OffsetIndex>(), key) != OffsetIndex::none;
 }
 
-TFPP_INLINE Object& Object::set(const BasicKey<true>& key,
-                                const ValueView& value) & TFPP_LIFETIMEBOUND {
+TFPP_INLINE void Object::set_member(const BasicKey<true>& key, const ValueView& value) {
   using namespace detail;
   alive_.check();
   if (tape_.empty()) *this = Object();  // it was moved from
@@ -139,12 +138,11 @@ TFPP_INLINE Object& Object::set(const BasicKey<true>& key,
   if (code != nullptr && (removed != 0 || !value.is_absent()))
     code->take_part(comments_, earlier.empty() ? ValueRef() : earlier.cursor<ValueRef>(), node(),
                     added, at, at + key_size);
-  return *this;
 }
 
 namespace detail {
 
-TFPP_INLINE StoredList& StoredList::add(const ValueView& element) & TFPP_LIFETIMEBOUND {
+TFPP_INLINE void StoredList::add_element(const ValueView& element) {
   alive_.check();
   if (tape_.empty()) begin();  // it was moved from
   // The element may refer to this list, which must not move while it is read.
@@ -164,7 +162,6 @@ TFPP_INLINE StoredList& StoredList::add(const ValueView& element) & TFPP_LIFETIM
   }
   if (const CommentCode* const code = code_of(added.empty() ? comments_ : added)) [[unlikely]]
     code->take_part(comments_, {}, node(), added, before, before);
-  return *this;
 }
 
 TFPP_INLINE void StoredList::begin() { tape_.append(Node{Tag::list, 0, 1, 0}); }

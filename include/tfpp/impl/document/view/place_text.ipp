@@ -63,8 +63,7 @@ TFPP_INLINE std::string place_text(const Document& document, BlockRef block, Nod
     if (block_of(document, entry) != block) continue;
     const LoadedSpan span = LoadedSpans().find(document, entry, node);
     if (span.text.empty()) break;
-    const std::string line =
-        std::to_string(std::count(span.before.begin(), span.before.end(), '\n') + 1);
+    const std::string line = std::to_string(std::ranges::count(span.before, '\n') + 1);
     if (span.file.empty()) return "line " + line;
     return joined({span.file, ":", line});
   }

@@ -115,11 +115,7 @@ class TextOutline {
   [[nodiscard]] std::size_t json_token_end(std::size_t at) const {
     if (std::string_view("{}[]").contains(text_[at])) return at + 1;
     if (text_[at] != '"') return (std::min)(text_.find_first_of(",}]", at), text_.size());
-    for (++at; at < text_.size(); ++at) {
-      if (text_[at] == '"') return at + 1;
-      if (text_[at] == '\\') ++at;
-    }
-    return text_.size();
+    return (std::min)(closing_quote(text_, at) + 1, text_.size());
   }
 
   std::string_view text_;

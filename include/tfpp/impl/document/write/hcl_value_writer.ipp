@@ -356,9 +356,7 @@ TFPP_INLINE std::size_t HclValueWriter::current_column(bool counts_padding) cons
 }
 
 TFPP_INLINE bool HclValueWriter::keeps_layout(std::string_view expression) const {
-  // Without a width, `/*` in a string counts too, so that the bytes of earlier releases stay.
-  return has_layout(expression) &&
-         (options_.line_width == 0 || has_line_break(expression) || has_comment(expression));
+  return has_layout(expression) && (has_line_break(expression) || has_comment(expression));
 }
 
 TFPP_INLINE void HclValueWriter::write_parsed(std::string_view source) {

@@ -8,6 +8,7 @@
 #include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
 
+#include <bit>
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
@@ -285,7 +286,7 @@ class PlainJsonWriter {
       const std::size_t size = text.size() - begin < step ? text.size() - begin : step;
       for (unsigned found = text::find_special(text.data() + begin, size); found != 0;
            found &= found - 1) {
-        const std::size_t at = begin + static_cast<unsigned>(TFPP_LOWEST_BIT(found));
+        const std::size_t at = begin + static_cast<unsigned>(std::countr_zero(found));
         if (at < done) continue;  // This byte belongs to the previous code point.
         copy_up_to(at);
         // A quote or a brace itself is copied with the text that follows it.

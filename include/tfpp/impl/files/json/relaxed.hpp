@@ -1,19 +1,14 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/text/json_string.hpp>
+
 #include <algorithm>
 #include <cstddef>
 #include <string>
 #include <string_view>
 
 namespace tfpp::detail {
-
-/// Returns the offset of the quote that closes the string at `begin`, or of the end of its line.
-inline std::size_t closing_quote(std::string_view text, std::size_t begin) noexcept {
-  std::size_t at = begin + 1;
-  while (at < text.size() && text[at] != '"' && text[at] != '\n') at += text[at] == '\\' ? 2U : 1U;
-  return at;
-}
 
 /// Turns comments and trailing commas into spaces, so that all offsets and lines stay the same.
 /// Returns the offset of a comment that is never closed, or `npos`. Linear.

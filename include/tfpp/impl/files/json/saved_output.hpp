@@ -3,6 +3,7 @@
 
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/text/encoding.hpp>
+#include <tfpp/impl/base/text/json_string.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -63,11 +64,9 @@ class SavedOutput {
   /// Returns the offset after the brace that closes the first one, or the size of the text.
   [[nodiscard]] std::size_t end_of_object() const noexcept {
     std::size_t depth = 0;
-    bool is_in_string = false;
     for (std::size_t at = start_; at < text_.size(); ++at) {
-      if (text_[at] == '"') is_in_string = !is_in_string;
-      if (is_in_string) {
-        at += text_[at] == '\\' ? 1U : 0U;
+      if (text_[at] == '"') {
+        at = closing_quote(text_, at);
       } else if (text_[at] == '{') {
         ++depth;
       } else if (text_[at] == '}' && --depth == 0) {

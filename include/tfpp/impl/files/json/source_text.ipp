@@ -34,9 +34,8 @@ TFPP_INLINE SourceText::SourceText(std::string name, std::string_view text, Synt
 
 TFPP_INLINE SourcePosition SourceText::position(std::size_t offset) const {
   offset = (std::min)(offset, text_.size());
-  const auto after = std::upper_bound(
-      marks_.begin(), marks_.end(), offset,
-      [](std::size_t sought, const Cursor& mark) { return sought < mark.position.offset; });
+  const auto after = std::ranges::upper_bound(
+      marks_, offset, {}, [](const Cursor& mark) { return mark.position.offset; });
   Cursor cursor = *std::prev(after);
   while (cursor.position.offset < offset) advance(cursor);
   cursor.position.offset = offset;

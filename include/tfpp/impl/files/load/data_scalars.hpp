@@ -42,8 +42,11 @@ class OpenScalar {
   OpenScalar(std::string_view word, DataFormat format) noexcept : word_(word), format_(format) {}
 
   [[nodiscard]] Value as(ScalarKind wanted) const {
+    // A spreadsheet saves a number as it shows it, so 123456789012 becomes 1.23457E+11. A narrow
+    // column does so from 1E+05.
+    const int least_exponent = wanted == ScalarKind::integer ? 5 : 11;
     if (format_ != DataFormat::yaml && wanted != ScalarKind::number &&
-        is_rounded(wanted == ScalarKind::integer ? "05" : "11")) {
+        scientific_exponent() >= least_exponent) {
       fail(
           {"the spreadsheet has rounded a long number, as in 1.23457E+11; format the column as "
            "text, and enter it again"});
@@ -69,17 +72,18 @@ class OpenScalar {
   static constexpr std::size_t npos = std::string_view::npos;
   static constexpr std::string_view decimal_digits = "0123456789";
 
-  /// Spreadsheets save a number as they show it, which rounds twelve digits, or fewer in a narrow
-  /// column.
-  [[nodiscard]] bool is_rounded(std::string_view least_exponent) const noexcept {
+  /// Returns the exponent, if the word is a number such as `1.5E+11`.
+  [[nodiscard]] std::optional<int> scientific_exponent() const noexcept {
     const std::size_t mark = word_.find_first_not_of("0123456789.,");
     if (mark == npos || mark == 0 || (mark != 1 && word_[1] != '.' && word_[1] != ','))
-      return false;
+      return std::nullopt;
     const std::string_view rest = word_.substr(mark);
     const std::string_view exponent = rest.substr(
         rest.size() == 5 && rest[2] == '0' ? 3 : (std::min)(rest.size(), std::size_t{2}));
-    return (rest.starts_with("E+") || rest.starts_with("e+")) && exponent.size() == 2 &&
-           exponent >= least_exponent && exponent.find_first_not_of(decimal_digits) == npos;
+    if (!(rest.starts_with("E+") || rest.starts_with("e+")) || exponent.size() != 2 ||
+        exponent.find_first_not_of(decimal_digits) != npos)
+      return std::nullopt;
+    return (10 * (exponent[0] - '0')) + (exponent[1] - '0');
   }
 
   /// Each language has its own words, such as `#REF!`, `#NOM?`, `#N/D` and `#NV`.

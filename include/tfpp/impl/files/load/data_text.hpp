@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/error.hpp>
+#include <tfpp/diagnostic.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/base/text/encoding.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
@@ -91,8 +91,8 @@ class DataText final : public DataFile {
 
   /// A key may have hyphens where its member has underscores.
   static bool names_member(std::string_view key, std::string_view member) noexcept {
-    return std::equal(key.begin(), key.end(), member.begin(), member.end(),
-                      [](char a, char b) { return a == b || (a == '-' && b == '_'); });
+    return std::ranges::equal(key, member,
+                              [](char a, char b) { return a == b || (a == '-' && b == '_'); });
   }
 
   /// Makes `maxSize`, `max-size`, `Max Size?` and `MAX_SIZE` the same.
@@ -170,7 +170,9 @@ class DataText final : public DataFile {
     } else if (missing_columns_.emplace(name).second) {
       add(*header_, no_node, joined({"the required column \"", name, "\" is missing; add it"}));
     }
-    if (problems_.size() > count) problems_.back().optional = optional;
+    if (problems_.size() == count) return;
+    problems_.back().optional = optional;
+    problems_.back().missing = name;
   }
 
   [[nodiscard]] ValueRef member(ValueRef object, std::string_view name) override {
@@ -212,27 +214,30 @@ class DataText final : public DataFile {
   }
 
   void throw_problems() override {
-    if (!problems_.empty()) throw Error(problem_lines());
+    Diagnostics all;
+    if (!problems_.empty()) fail_with(problem_lines(all), all);
   }
 
-  /// Returns a line for each different problem, in the order of the text.
-  std::string problem_lines() {
-    std::stable_sort(problems_.begin(), problems_.end(),
-                     [](const Problem& a, const Problem& b) { return a.offset < b.offset; });
+  /// Returns a line for each different problem, in the order of the text. Adds each to `all`.
+  std::string problem_lines(Diagnostics& all) {
+    std::ranges::stable_sort(
+        problems_, [](const Problem& a, const Problem& b) { return a.offset < b.offset; });
     std::map<ProblemCause, std::vector<const Problem*>> alike;
     for (const Problem& problem : problems_) alike[problem.cause()].push_back(&problem);
     std::string lines;
     std::size_t count = 0;
     for (const Problem& problem : problems_) {
-      const std::vector<const Problem*>& all = alike[problem.cause()];
-      if (all.front() != &problem || ++count > max_shown) continue;
+      const std::vector<const Problem*>& same = alike[problem.cause()];
+      const bool is_shown = same.front() == &problem && ++count <= max_shown;
+      if (is_shown || all.size() < max_shown) all.add(diagnostic_for(problem));
+      if (!is_shown) continue;
       if (!lines.empty()) lines += '\n';
       lines += line_for(problem);
       if (problem.optional != nullptr)
         lines += joined(
             {", or make it optional in the struct: static constexpr auto optional_members = {",
              *problem.optional, "};"});
-      lines += other_lines(all);
+      lines += other_lines(same);
     }
     if (is_full() || count > max_shown)
       lines += joined({"\n", printable_line(name_), ": more problems are not shown"});
@@ -256,6 +261,8 @@ class DataText final : public DataFile {
     const std::string* optional = nullptr;
     /// The key or member that the message is about, and does not quote.
     std::string_view key{};
+    /// The name of the member that the node lacks.
+    std::string_view missing{};
 
     [[nodiscard]] ProblemCause cause() const noexcept { return {message, optional, key}; }
   };
@@ -283,7 +290,7 @@ class DataText final : public DataFile {
       for (std::size_t at = 0; at < text_.size(); ++at)
         if (text_[at] == '\n') line_starts_.push_back(at + 1);
     }
-    const auto next = std::upper_bound(line_starts_.begin(), line_starts_.end(), offset);
+    const auto next = std::ranges::upper_bound(line_starts_, offset);
     return static_cast<std::size_t>(next - line_starts_.begin());
   }
 
@@ -293,24 +300,31 @@ class DataText final : public DataFile {
 
   [[nodiscard]] std::size_t text_offset_of(std::size_t node) const {
     // The parts of a computed constant share its place.
-    const auto after = std::upper_bound(
-        places_.begin(), places_.end(), node,
-        [](std::size_t sought, const Place& place) { return sought < place.node; });
+    const auto after = std::ranges::upper_bound(places_, node, {}, &Place::node);
     return (after - 1)->offset;
   }
 
+  [[nodiscard]] Diagnostic diagnostic_for(const Problem& problem) const {
+    Diagnostic out =
+        diagnostic_for_path({rules::invalid_setting, printable_line(problem.message)}, name_);
+    out.path = printable_line(path_of(problem.node, problem.missing));
+    out.range.start = out.range.end = {problem.offset, line_number(problem.offset), 0};
+    return out;
+  }
+
   [[nodiscard]] std::string line_for(const Problem& problem) const {
-    const std::string path =
-        has_value_ && problem.node != no_node ? path_of(problem.node) : std::string();
+    const std::string path = path_of(problem.node);
     return printable_line(joined({name_, ":", line_of(problem.offset), ": ", path,
                                   path.empty() ? "" : ": ", problem.message}));
   }
 
-  [[nodiscard]] std::string path_of(std::size_t node) const {
+  [[nodiscard]] std::string path_of(std::size_t node, std::string_view member = {}) const {
+    if (!has_value_ || node == no_node) return std::string(member);
     const auto sought = tape_.cursor<ValueRef>(node);
     ValuePath path;
     for (ValueRef outer = root(); outer != sought && path.text().size() <= longest_name;)
       outer = step_toward(sought, outer, path);
+    if (!member.empty()) path.append_name(member);
     const std::string_view shown = path.text();
     if (shown.size() <= longest_name) return path.text();
     return joined({shown.substr(0, character_start(shown, longest_name)), "..."});
@@ -335,8 +349,8 @@ class DataText final : public DataFile {
   }
 
   static bool is_among(MemberNames names, std::string_view name) {
-    return std::any_of(names.begin(), names.end(),
-                       [&](std::string_view member) { return names_member(name, member); });
+    return std::ranges::any_of(names,
+                               [&](std::string_view member) { return names_member(name, member); });
   }
 
   [[nodiscard]] std::string advice(MemberNames members, std::string_view key) const {

@@ -61,7 +61,7 @@ class FileSelection {
                        FileName(name).suffixes->is_opentofu && !reads_tofu_files()});
     });
     error.assign(is_listed ? 0 : errno, std::generic_category());
-    std::sort(files.begin(), files.end(), by_name);
+    std::ranges::sort(files, by_name);
     if (!reads_tofu_files()) return files;
     std::vector<SelectedFile> selected;
     for (const SelectedFile& file : files) {
@@ -104,8 +104,8 @@ class FileSelection {
     const FileName file(name);
     return std::ranges::any_of(file_suffixes, [&](const FileSuffixes& other) {
       return other.is_opentofu && !file.suffixes->is_opentofu && other.kind == file.kind &&
-             std::binary_search(files.begin(), files.end(),
-                                SelectedFile{joined({file.stem, other.of(file.syntax)})}, by_name);
+             std::ranges::binary_search(
+                 files, SelectedFile{joined({file.stem, other.of(file.syntax)})}, by_name);
     });
   }
 

@@ -92,10 +92,11 @@ class LayeredData final : public DataFile {
   }
   void throw_problems() override {
     std::string lines;
+    Diagnostics all;
     for (const auto& layer : layers_)
-      if (const std::string own = layer->problem_lines(); !own.empty())
+      if (const std::string own = layer->problem_lines(all); !own.empty())
         lines.append(lines.empty() ? "" : "\n").append(own);
-    if (!lines.empty()) throw Error(lines);
+    if (!lines.empty()) fail_with(lines, all);
   }
 
  private:

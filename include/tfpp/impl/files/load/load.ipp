@@ -49,13 +49,13 @@ struct LoadedAccess {
 
   static Loaded load(Source& text, FileKind kind, bool is_override, Load load) {
     Loaded out(kind);
-    (FileLoader(text, out.document_, is_override).*load)(out.diagnostics_);
-    Source& source = DocumentAccess::source(out.document_);
+    (FileLoader(text, out.value_, is_override).*load)(out.diagnostics_);
+    Source& source = DocumentAccess::source(out.value_);
     const LoadRecord::Conditions conditions{
         .is_override = is_override,
         .has_schemas = !source.schemas.empty(),
         .has_diagnostics = !out.diagnostics_.empty() || !out.diagnostics_.notes().empty()};
-    source.record = Opaque::of(LoadRecord(out.document_, conditions));
+    source.record = Opaque::of(LoadRecord(out.value_, conditions));
     if (out.diagnostics_.has_errors()) source.has_errors = true;
     return out;
   }
@@ -148,18 +148,8 @@ TFPP_INLINE Loaded load_file(const PathText& path, LoadOptions options) {
 }
 
 TFPP_INLINE Loaded::Loaded(Document document, Diagnostics diagnostics)
-    : document_(std::move(document)), diagnostics_(std::move(diagnostics)) {
-  if (diagnostics_.has_errors()) detail::DocumentAccess::source(document_).has_errors = true;
-}
-
-TFPP_INLINE const Document& Loaded::value() const& TFPP_LIFETIMEBOUND {
-  detail::reject_errors(diagnostics_);
-  return document_;
-}
-
-TFPP_INLINE Document& Loaded::value() & TFPP_LIFETIMEBOUND {
-  std::as_const(*this).value();
-  return document_;
+    : LoadResult(std::move(document), std::move(diagnostics)) {
+  if (!*this) detail::DocumentAccess::source(partial()).has_errors = true;
 }
 
 }  // namespace tfpp

@@ -61,13 +61,12 @@ TFPP_INLINE LoadedDirectory load_directory(const PathText& path, const LoadOptio
 
 TFPP_INLINE LoadedDirectory::LoadedDirectory(std::string path, Document module,
                                              std::vector<LoadedFile> files, Diagnostics diagnostics)
-    : path_(std::move(path)),
-      module_(std::move(module)),
-      files_(std::move(files)),
-      diagnostics_(std::move(diagnostics)) {}
+    : LoadResult(std::move(module), std::move(diagnostics)),
+      path_(std::move(path)),
+      files_(std::move(files)) {}
 
-TFPP_INLINE void LoadedDirectory::require_module() const {
-  detail::reject_errors(diagnostics_);
+TFPP_INLINE void LoadedDirectory::require_value() const {
+  detail::reject_errors(diagnostics());
   if (files_.empty())
     detail::fail({"the directory ", path_,
                   " has no Terraform files that were read; correct the path or the target, or "

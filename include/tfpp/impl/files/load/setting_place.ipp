@@ -45,11 +45,20 @@ TFPP_INLINE void build_from_place(const SettingPlace& place, FunctionRef<void()>
   const auto with_place = [&](const BodyStore& block) {
     return with_more_notes(block, settings_note, lines);
   };
-  const auto rethrow = [&](const std::exception& error) {
+  const auto rethrow = [&](const std::exception& error, Diagnostics problems = {}) {
+    if (problems.empty())
+      problems.add(to_diagnostic({rules::invalid_setting, printable_error(error.what())}));
+    Diagnostics placed;
+    for (Diagnostic problem : problems) {
+      problem.path =
+          joined({place.path, place.path.empty() || problem.path.empty() ? "" : ".", problem.path});
+      problem.built_from = place.lines;
+      placed.add(std::move(problem));
+    }
     std::string start = joined({lines[0], ": ", place.path});
     for (std::size_t i = 1; i < lines.size(); ++i) start += joined({" (also ", lines[i], ")"});
-    std::throw_with_nested(
-        SettingError(joined({start, start.ends_with(' ') ? "" : ": ", error.what()})));
+    std::throw_with_nested(SettingError(
+        joined({start, start.ends_with(' ') ? "" : ": ", error.what()}), Opaque::of(placed)));
   };
   const SettingsNoter noter(with_place);
   const CurrentNoter current(noter);
@@ -57,6 +66,8 @@ TFPP_INLINE void build_from_place(const SettingPlace& place, FunctionRef<void()>
     add();
   } catch (const SettingError&) {
     throw;
+  } catch (const Error& error) {
+    rethrow(error, error.diagnostics());
   } catch (const std::runtime_error& error) {
     rethrow(error);
   } catch (const std::logic_error& error) {

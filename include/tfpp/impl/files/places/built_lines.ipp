@@ -36,7 +36,7 @@ TFPP_INLINE BuiltLines::BuiltLines(const Document& built, const Document& loaded
     : loaded_(loaded), places_(loaded) {
   std::unordered_map<std::string, std::vector<BlockRef>> blocks;
   std::vector<BlockView> all = built.blocks();
-  std::reverse(all.begin(), all.end());
+  std::ranges::reverse(all);
   for (const BlockView& block : all)
     blocks[describe_block(node_of(block))].push_back(node_of(block));
   for (const BlockView& block : loaded.blocks()) {
@@ -85,7 +85,7 @@ TFPP_INLINE std::optional<SourceRange> BuiltLines::at(std::uint32_t entry,
 TFPP_INLINE bool BuiltLines::has_line(ItemRef item) {
   if (is_known(where_built(item))) return true;
   const Items items = item.as_block() ? item.as_block().items() : Items();
-  return std::any_of(items.begin(), items.end(), has_line);
+  return std::ranges::any_of(items, has_line);
 }
 
 TFPP_INLINE ItemRef BuiltLines::descend(BlockRef block, Id& value, std::size_t offset) const {

@@ -58,9 +58,8 @@ TFPP_INLINE std::optional<TextSpan> DocumentPlaces::find(const DocumentPart& par
 TFPP_INLINE std::uint32_t DocumentPlaces::entry_at(std::size_t offset) const {
   const PlainArray<BlockTree::Entry>& entries = tree_of(document_).entries();
   if (native_) {
-    const auto* after = std::partition_point(
-        entries.begin(), entries.end(),
-        [offset](const BlockTree::Entry& entry) { return entry.origin <= offset; });
+    const auto* after = std::ranges::partition_point(
+        entries, [offset](const BlockTree::Entry& entry) { return entry.origin <= offset; });
     const bool is_inside = after != entries.begin() &&
                            offset < native_->place(block_of(document_, *(after - 1))).whole.end;
     return is_inside ? static_cast<std::uint32_t>(after - 1 - entries.begin()) : BlockTree::none;
@@ -146,9 +145,8 @@ TFPP_INLINE const ItemPlace* DocumentPlaces::item_around(BlockRef block, Id body
     const BodyItems items = items_of(block);
     places = BodyPlaces(layout_, body, items).places();
   }
-  const auto after =
-      std::upper_bound(places.begin(), places.end(), node,
-                       [](NodeRef at, const ItemPlace& place) { return at < place.item; });
+  const auto after = std::ranges::upper_bound(
+      places, node, [](NodeRef a, NodeRef b) { return a < b; }, &ItemPlace::item);
   if (after == places.begin() || !(after - 1)->item.contains(node)) return nullptr;
   return &*(after - 1);
 }

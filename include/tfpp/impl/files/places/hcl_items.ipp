@@ -31,7 +31,7 @@ TFPP_INLINE std::vector<ItemRef> HclItems::path_to(BlockRef block, std::size_t o
   std::vector<ItemRef> path;
   while (block) {
     const Items items = block.items();
-    const auto around = std::find_if(items.begin(), items.end(), contains_offset);
+    const auto around = std::ranges::find_if(items, contains_offset);
     if (around == items.end()) break;
     block = path.emplace_back(*around).as_block();
   }

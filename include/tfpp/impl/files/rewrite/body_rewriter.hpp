@@ -184,7 +184,7 @@ class BodyRewriter {
     CommentLines property;
     property.add_item(place.item.as_comment());
     const Lines& old = property.lines();
-    if (std::equal(old.begin(), old.end(), now.begin(), now.end(), is_same_line)) return;
+    if (std::ranges::equal(old, now, is_same_line)) return;
     if (now.empty()) return editor_.remove(place.value);
     const auto rewrite_line = [&](std::size_t i, std::size_t j, Id at) {
       if (old[i].value && now[j].value)

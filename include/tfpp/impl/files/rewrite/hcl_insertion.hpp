@@ -58,8 +58,8 @@ class HclInsertion {
 
   /// Inserts the items, and the blank lines around them.
   void finish() {
-    std::stable_sort(added_.begin(), added_.end(),
-                     [](const NewItem& a, const NewItem& b) { return a.cursor.at < b.cursor.at; });
+    std::ranges::stable_sort(
+        added_, [](const NewItem& a, const NewItem& b) { return a.cursor.at < b.cursor.at; });
     for (auto item = added_.begin(); item != added_.end();) {
       const std::string blank_line = editor_.styled("\n", {});
       const std::size_t at = item->cursor.at;

@@ -58,9 +58,8 @@ class OriginalBlankLines {
     if (origin.syntax != Syntax::native) return nullptr;
     const auto [file, is_new] = files_.try_emplace(origin.text.data());
     if (is_new) file->second = ItemOutline::of(origin.text);
-    const auto found = std::partition_point(
-        file->second.begin(), file->second.end(),
-        [&](const OutlinedItem& block) { return block.span.end <= origin.token; });
+    const auto found = std::ranges::partition_point(
+        file->second, [&](const OutlinedItem& block) { return block.span.end <= origin.token; });
     return found == file->second.end() ? nullptr : &*found;
   }
 

@@ -16,7 +16,7 @@ class LegacyBodies {
     const void* key = Access::record(body.type()).identity();
     if (const auto known = known_.find(key); known != known_.end()) return known->second;
     const SchemaRange<SchemaItem> items = body.items();
-    return known_[key] = std::all_of(items.begin(), items.end(), [this](SchemaItem item) {
+    return known_[key] = std::ranges::all_of(items, [this](SchemaItem item) {
              return item.is_block() ? contains(item)
                                     : !item.is_nested_attribute() && is_legacy_type(item.type());
            });

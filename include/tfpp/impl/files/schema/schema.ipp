@@ -136,9 +136,6 @@ TFPP_INLINE Document conform(const Document& document, const Schemas& schemas) {
   return out;
 }
 
-TFPP_INLINE LoadedSchemas::LoadedSchemas(Schemas schemas, Diagnostics diagnostics)
-    : schemas_(std::move(schemas)), diagnostics_(std::move(diagnostics)) {}
-
 TFPP_INLINE Document detail::correct_edits(const Document& document, const Schemas& schemas) {
   return corrected(document,
                    ModuleSchemas(document, &schemas, DocumentAccess::source(document).target));

@@ -31,7 +31,7 @@ TFPP_INLINE SchemaItem Schemas::find(SchemaKind kind, std::string_view name) con
   return {};
 }
 
-TFPP_INLINE Schemas& Schemas::add(const ProviderSchema& provider) & TFPP_LIFETIMEBOUND {
+TFPP_INLINE void Schemas::add_provider(const ProviderSchema& provider) {
   alive_.check();
   const auto found = providers_.begin() + (position_of(provider.source()) - providers_.cbegin());
   if (found == providers_.end() || found->source() != provider.source()) {
@@ -39,17 +39,9 @@ TFPP_INLINE Schemas& Schemas::add(const ProviderSchema& provider) & TFPP_LIFETIM
   } else if (supersedes(provider, *found)) {
     *found = provider;
   }
-  return *this;
 }
 
-TFPP_INLINE Schemas& Schemas::add(const Schemas& other) & TFPP_LIFETIMEBOUND {
-  other.alive_.check();
-  for (const ProviderSchema& provider : other.providers_) add(provider);
-  return *this;
-}
-
-TFPP_INLINE Schemas& Schemas::set_version(std::string_view source,
-                                          std::string_view number) & TFPP_LIFETIMEBOUND {
+TFPP_INLINE void Schemas::record_version(std::string_view source, std::string_view number) {
   alive_.check();
   const ProviderSchema* found = find_provider(source);
   if (found == nullptr)
@@ -59,15 +51,11 @@ TFPP_INLINE Schemas& Schemas::set_version(std::string_view source,
     detail::fail(
         {"\"", number, "\" is not a valid version; expected a version such as \"6.47.0\""});
   providers_[static_cast<std::size_t>(found - providers_.data())].version_ = number;
-  return *this;
 }
 
 TFPP_INLINE std::vector<ProviderSchema>::const_iterator Schemas::position_of(
     std::string_view source) const {
-  return std::lower_bound(providers_.begin(), providers_.end(), source,
-                          [](const ProviderSchema& provider, std::string_view wanted) {
-                            return provider.source() < wanted;
-                          });
+  return std::ranges::lower_bound(providers_, source, {}, &ProviderSchema::source);
 }
 
 TFPP_INLINE bool Schemas::supersedes(const ProviderSchema& a, const ProviderSchema& b) {

@@ -50,8 +50,7 @@ TFPP_INLINE bool ExcerptScreen::hides(const Diagnostic& diagnostic) const {
   const auto starts_earlier = [&](const Section& one) {
     return one.begin <= diagnostic.range.start.offset;
   };
-  const Section& section =
-      *(std::partition_point(sections_.begin(), sections_.end(), starts_earlier) - 1);
+  const Section& section = *(std::ranges::partition_point(sections_, starts_earlier) - 1);
   // After an error, and in JSON, a block may reach beyond its section.
   const bool is_error = diagnostic.severity == Severity::error;
   if (is_error || !is_native_ ? mentions_secret_ : section.mentions_secret) return true;

@@ -51,11 +51,11 @@ TFPP_INLINE void Diagnostics::add(Diagnostics others) {
 }
 
 TFPP_INLINE bool Diagnostics::has_errors() const noexcept {
-  return std::any_of(begin(), end(), is_error);
+  return std::ranges::any_of(list_, is_error);
 }
 
 TFPP_INLINE std::size_t Diagnostics::error_count() const noexcept {
-  return static_cast<std::size_t>(std::count_if(begin(), end(), is_error));
+  return static_cast<std::size_t>(std::ranges::count_if(list_, is_error));
 }
 
 TFPP_INLINE std::vector<Diagnostic> Diagnostics::with_notes() const {
@@ -69,8 +69,8 @@ TFPP_INLINE void Diagnostics::sort() {
     const int order = a.range.file.compare(b.range.file);
     return order != 0 ? order < 0 : a.range.start.offset < b.range.start.offset;
   };
-  std::stable_sort(list_.begin(), list_.end(), precedes);
-  std::stable_sort(notes_.begin(), notes_.end(), precedes);
+  std::ranges::stable_sort(list_, precedes);
+  std::ranges::stable_sort(notes_, precedes);
 }
 
 namespace detail {
@@ -94,7 +94,11 @@ TFPP_INLINE void reject_errors(const Diagnostics& diagnostics) {
   if (!diagnostics.has_errors()) return;
   std::string message = diagnostics.text();
   message.pop_back();
-  throw Error(message);
+  fail_with(message, diagnostics);
+}
+
+TFPP_INLINE void fail_with(const std::string& message, const Diagnostics& diagnostics) {
+  throw Error(message, Opaque::of(diagnostics));
 }
 
 TFPP_INLINE std::string text_of(const SourcePosition& position) {

@@ -53,7 +53,7 @@ TFPP_INLINE bool is_satisfiable(std::string_view constraint, Constrained subject
     }
     return true;
   });
-  std::sort(excluded.begin(), excluded.end(), [](const ParsedVersion& a, const ParsedVersion& b) {
+  std::ranges::sort(excluded, [](const ParsedVersion& a, const ParsedVersion& b) {
     return compare_versions(a, b) < 0;
   });
   for (const ParsedVersion& version : excluded)
@@ -110,7 +110,7 @@ class ReleaseSet {
   [[nodiscard]] bool is_empty() {
     if (first_ > last_) return true;
     if (last_ == unlimited) return false;
-    std::sort(excluded_.begin(), excluded_.end());
+    std::ranges::sort(excluded_);
     std::uint64_t next = first_;
     for (const std::uint64_t patch : excluded_)
       if (patch == next) ++next;

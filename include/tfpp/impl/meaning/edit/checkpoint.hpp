@@ -79,7 +79,7 @@ class Checkpoint : public DocumentWatch {
       const auto covers = [&](const Checkpoint& one) {
         return one.is_open() && &one.owner() == &other;
       };
-      if (covers(leader) || std::any_of(leader.tied_.begin(), leader.tied_.end(), covers)) return;
+      if (covers(leader) || std::ranges::any_of(leader.tied_, covers)) return;
       leader.tied_.emplace_back(other).leader_ = &leader;
       leader.tied_.back().follow_moves();
     });

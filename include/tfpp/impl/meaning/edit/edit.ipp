@@ -219,7 +219,7 @@ TFPP_INLINE std::size_t edit_each(EditedModules& modules, BlockCondition is_want
     count += serials.size() - missed.size();
     if (missed.empty()) continue;
     for (const Checkpoint::Event& event : Checkpoint::innermost(file->document)->events()) {
-      if (!event.moved || !std::binary_search(missed.begin(), missed.end(), *event.moved)) continue;
+      if (!event.moved || !std::ranges::binary_search(missed, *event.moved)) continue;
       fail({"a block of ", file->name,
             " was moved to another file before for_each had edited it; move it after for_each has "
             "returned"});
@@ -250,7 +250,7 @@ TFPP_INLINE std::size_t erase_where(Document& document, BlockCondition condition
       require_open(start, "document");
       for (; event < start.events().size(); ++event) {
         const std::optional<std::size_t> replaced = start.events()[event].replaced;
-        if (!replaced || !std::binary_search(erased.begin(), erased.end(), *replaced)) continue;
+        if (!replaced || !std::ranges::binary_search(erased, *replaced)) continue;
         if (const BlockView lost = view_by_serial(document, *replaced)) {
           fail({describe_with_place(node_of(lost)),
                 " was changed after erase_if had chosen it, so the change would be lost; make it "
@@ -262,7 +262,7 @@ TFPP_INLINE std::size_t erase_where(Document& document, BlockCondition condition
     const std::size_t before = document.size();
     AddressTexts resources;
     DocumentEditor(document).rebuild([&](BlockRef block, std::uint32_t id, Tape&) {
-      if (!std::binary_search(erased.begin(), erased.end(), tree_of(document).entry(id).serial))
+      if (!std::ranges::binary_search(erased, tree_of(document).entry(id).serial))
         return DocumentEditor::Fate::kept;
       if (block.row() == grammar::resource_block) resources.insert(BlockAddress::of(block).text());
       return DocumentEditor::Fate::dropped;

@@ -4,6 +4,7 @@
 #include <tfpp/api/expr/functions.hpp>
 #include <tfpp/api/expr/native.hpp>
 #include <tfpp/api/view/value_reader.hpp>
+#include <tfpp/impl/base/text/replaced_spans.hpp>
 #include <tfpp/impl/language/hcl/text.hpp>
 #include <tfpp/impl/language/syntax/printer.hpp>
 #include <tfpp/impl/meaning/edit/marked_keys.hpp>
@@ -68,9 +69,8 @@ class MergeCall {
     if (parts.size() != 2 * old.size() || !starts_line(object.end_offset() - 1))
       return std::nullopt;
 
-    std::string out;
+    detail::text::ReplacedSpans edits(text_);
     std::string added;
-    std::size_t done = 0;
     const auto earlier = old.members();
     std::size_t index = 0;
     for (const ObjectMember& member : members.members()) {
@@ -83,12 +83,11 @@ class MergeCall {
       const std::string text = to_native(member.value);
       if (text == to_native(earlier[index++].value)) continue;
       if (has_layout(span.in(text_)) || Access::has(value, enclosed)) return std::nullopt;
-      (out += TextSpan{done, span.begin}.in(text_)) += text;
-      done = span.end;
+      edits.replace(span.begin, span.end, text);
     }
     const std::size_t closing = line_begin(object.end_offset() - 1);
-    return from_text(
-        joined({out, TextSpan{done, closing}.in(text_), added, text_.substr(closing)}));
+    edits.replace(closing, closing, added);
+    return from_text(std::move(edits).result().value_or(std::string(text_)));
   }
 
   /// Returns a call that merges one more argument. On one line, an earlier copy of that is dropped,

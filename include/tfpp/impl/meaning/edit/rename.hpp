@@ -3,6 +3,7 @@
 
 #include <tfpp/api/edit/rename_options.hpp>
 #include <tfpp/blocks/changes.hpp>
+#include <tfpp/impl/base/text/replaced_spans.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/model/name_check.hpp>
 #include <tfpp/impl/meaning/edit/document_editor.hpp>
@@ -209,16 +210,11 @@ class Renamer {
     }
     if (!reference_) return std::nullopt;
     const std::string_view old_name = last_name(from_);
-    std::string out;
-    std::size_t done = 0;
-    for (const Reference& reference : references_in(text, role, names)) {
-      if (reference.address != *reference_) continue;
-      const std::size_t name = reference.end - old_name.size();
-      out.append(text, done, name - done).append(last_name(to_));
-      done = reference.end;
-    }
-    if (done == 0) return std::nullopt;
-    return out.append(text.substr(done));
+    detail::text::ReplacedSpans edits(text);
+    for (const Reference& reference : references_in(text, role, names))
+      if (reference.address == *reference_)
+        edits.replace(reference.end - old_name.size(), reference.end, last_name(to_));
+    return std::move(edits).result();
   }
 
   /// Sets the new alias on the provider configuration at the end of the tape.

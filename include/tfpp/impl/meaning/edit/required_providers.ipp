@@ -103,8 +103,7 @@ TFPP_INLINE void require_used_providers(DocumentsRef documents,
       std::vector<int> ranks;
       ranks.reserve(files.size());
       for (const EditedFile& file : files) ranks.push_back(detail::rank_as_home(file));
-      EditedFile& home =
-          *(files.begin() + (std::max_element(ranks.begin(), ranks.end()) - ranks.begin()));
+      EditedFile& home = *(files.begin() + (std::ranges::max_element(ranks) - ranks.begin()));
       home.has_changed =
           detail::declare_providers(home.document, detail::missing_providers(files), known, where);
     }

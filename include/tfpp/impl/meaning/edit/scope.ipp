@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/text/replaced_spans.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/model/repeated_provider_meta.hpp>
 #include <tfpp/impl/document/write/stray_marks.hpp>
@@ -178,8 +179,8 @@ class ScopeAddition {
 
   void plan_update(const std::shared_ptr<ScopeUse>& shared, std::vector<Update>& updates) const {
     const ScopeUse& use = *shared;
-    const auto moved = std::find_if(use.mentions.begin(), use.mentions.end(),
-                                    [this](const ScopeMention& mention) { return moves(mention); });
+    const auto moved = std::ranges::find_if(
+        use.mentions, [this](const ScopeMention& mention) { return moves(mention); });
     if (moved == use.mentions.end()) return;
     const std::uint32_t entry = editor_.entry_of(use.serial);
     if (entry == BlockTree::none || description(editor_.block(entry)) != use.block)
@@ -333,15 +334,13 @@ class ScopeAddition {
                                     const ScopeNotes& notes) const {
     std::size_t next = 0;
     return copy(block, {.notes = &notes}, [&](std::string_view text, auto... context) {
-      std::string out;
-      std::size_t done = 0;
+      detail::text::ReplacedSpans edits(text);
       for (const Reference& used : references_in(text, context...)) {
         const std::string& address = mentions.at(next++).text;
-        if (address == used.address.text()) continue;
-        out.append(text, done, used.begin - done).append(address);
-        done = used.end;
+        if (address != used.address.text()) edits.replace(used.begin, used.end, address);
       }
-      erase_marks(out.append(text.substr(done)));
+      std::string out = std::move(edits).result().value_or(std::string(text));
+      erase_marks(out);
       return out == text ? Text() : Text(std::move(out));
     });
   }
@@ -405,17 +404,13 @@ TFPP_INLINE Document Scope::marked(const Document& component) const {
     const ValueRef from = has_former_name ? block.items().value("from") : ValueRef();
     const auto replace = [&](std::string_view text, auto... context) -> std::optional<std::string> {
       const bool is_former = from && !from.is_compound() && text.data() == from.text().data();
-      std::string result;
-      std::size_t done = 0;
+      detail::text::ReplacedSpans edits(text);
       for (const Reference& used : references_in(text, context...)) {
         const std::string address = used.address.text();
         if (is_former ? address.contains(scope_mark) : !own.contains(address)) continue;
-        result.append(text, done, used.begin - done)
-            .append(address)
-            .append(mark(/*is_inner=*/true));
-        done = used.end;
+        edits.replace(used.begin, used.end, detail::joined({address, mark(/*is_inner=*/true)}));
       }
-      return done == 0 ? std::nullopt : std::optional(result.append(text.substr(done)));
+      return std::move(edits).result();
     };
     const ScopeNotes notes = notes_of(block);
     BlockRewriter(tape, replace).write(block, {.notes = &notes});

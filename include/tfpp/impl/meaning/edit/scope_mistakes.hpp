@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/compare.hpp>
+#include <tfpp/impl/base/text/replaced_spans.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/model/emptied_blocks.hpp>
 #include <tfpp/impl/document/write/mistakes.hpp>
@@ -138,15 +139,11 @@ class ScopeMistakes {
       if (used.text() != other.text() && are_equal_data(used.text(), other.text()))
         outer.emplace(used.text(), other.text());
     const auto replace = [&](std::string_view text, auto... context) {
-      std::string result;
-      std::size_t done = 0;
-      for (const Reference& used : references_in(text, context...)) {
-        const auto other = outer.find(used.address.text());
-        if (other == outer.end()) continue;
-        result.append(text, done, used.begin - done).append(other->second);
-        done = used.end;
-      }
-      return done == 0 ? std::nullopt : std::optional(result.append(text.substr(done)));
+      detail::text::ReplacedSpans edits(text);
+      for (const Reference& used : references_in(text, context...))
+        if (const auto other = outer.find(used.address.text()); other != outer.end())
+          edits.replace(used.begin, used.end, other->second);
+      return std::move(edits).result();
     };
     Tape tape;
     const ScopeNotes no_notes;

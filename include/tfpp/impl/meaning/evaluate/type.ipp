@@ -45,12 +45,9 @@ TFPP_INLINE EvaluatedType EvaluatedType::tuple(std::vector<EvaluatedType> elemen
 
 TFPP_INLINE EvaluatedType EvaluatedType::object(std::vector<Attribute> attributes) {
   const auto is_before = [](const Attribute& a, const Attribute& b) { return a.name < b.name; };
-  if (!std::is_sorted(attributes.begin(), attributes.end(), is_before))
-    std::stable_sort(attributes.begin(), attributes.end(), is_before);
-  const auto end =
-      std::unique(attributes.begin(), attributes.end(),
-                  [](const Attribute& a, const Attribute& b) { return a.name == b.name; });
-  attributes.erase(end, attributes.end());
+  if (!std::ranges::is_sorted(attributes, is_before))
+    std::ranges::stable_sort(attributes, is_before);
+  attributes.erase(std::ranges::unique(attributes, {}, &Attribute::name).begin(), attributes.end());
   Inner inner;
   inner.attributes = std::move(attributes);
   return {EvaluatedKind::object, std::move(inner)};
@@ -58,9 +55,7 @@ TFPP_INLINE EvaluatedType EvaluatedType::object(std::vector<Attribute> attribute
 
 TFPP_INLINE std::size_t EvaluatedType::find(std::string_view name) const noexcept {
   const std::vector<Attribute>& all = attributes();
-  const auto found =
-      std::lower_bound(all.begin(), all.end(), name,
-                       [](const Attribute& a, std::string_view wanted) { return a.name < wanted; });
+  const auto found = std::ranges::lower_bound(all, name, {}, &Attribute::name);
   const bool is_found = found != all.end() && found->name == name;
   return is_found ? static_cast<std::size_t>(found - all.begin()) : all.size();
 }

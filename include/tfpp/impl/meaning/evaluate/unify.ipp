@@ -27,7 +27,7 @@ TFPP_INLINE bool TypeRules::converts(const EvaluatedType& from, const EvaluatedT
                           : object_to_map(attribute_types({from}), to.element());
   }
   if (from.is(object)) return object_to_object(from, to);
-  return std::all_of(to.attributes().begin(), to.attributes().end(), [&](const auto& wanted) {
+  return std::ranges::all_of(to.attributes(), [&](const auto& wanted) {
     return wanted.is_optional || converts(from.element(), wanted.type);
   });
 }
@@ -39,8 +39,7 @@ TFPP_INLINE std::optional<EvaluatedType> TypeRules::unify(std::vector<EvaluatedT
   bool has_dynamic = false;
   for (EvaluatedType& type : types) {
     has_dynamic = has_dynamic || type.has_dynamic();
-    if (std::find(distinct.begin(), distinct.end(), type) == distinct.end())
-      distinct.push_back(std::move(type));
+    if (std::ranges::find(distinct, type) == distinct.end()) distinct.push_back(std::move(type));
     if (!budget_.spend(distinct.size()) || distinct.size() > max_distinct) {
       guess();
       return EvaluatedType();
@@ -100,7 +99,7 @@ TFPP_INLINE std::vector<EvaluatedType> TypeRules::attribute_types(
 
 TFPP_INLINE bool TypeRules::object_to_object(const EvaluatedType& from,
                                              const EvaluatedType& to) const {
-  return std::all_of(to.attributes().begin(), to.attributes().end(), [&](const auto& wanted) {
+  return std::ranges::all_of(to.attributes(), [&](const auto& wanted) {
     const std::size_t i = from.find(wanted.name);
     if (i == from.attributes().size()) return wanted.is_optional;
     return converts(from.attributes()[i].type, wanted.type);
@@ -123,8 +122,8 @@ TFPP_INLINE bool TypeRules::tuple_to_sequence(const Types& parts,
   const std::optional<EvaluatedType> common = unify(parts);
   if (!common || !common->is_dynamic()) return common.has_value();
   // A list of only nulls is allowed.
-  const bool are_all = std::all_of(parts.begin(), parts.end(),
-                                   [](const EvaluatedType& part) { return part.is_dynamic(); });
+  const bool are_all =
+      std::ranges::all_of(parts, [](const EvaluatedType& part) { return part.is_dynamic(); });
   return are_all || is_guess_ || (dynamic_ == Dynamic::may_be_anything && guess());
 }
 
@@ -134,15 +133,14 @@ TFPP_INLINE bool TypeRules::object_to_map(const Types& parts, const EvaluatedTyp
 }
 
 TFPP_INLINE bool TypeRules::all_convert(const Types& types, const EvaluatedType& to) const {
-  return std::all_of(types.begin(), types.end(),
-                     [&](const EvaluatedType& type) { return converts(type, to); });
+  return std::ranges::all_of(types, [&](const EvaluatedType& type) { return converts(type, to); });
 }
 
 TFPP_INLINE std::optional<EvaluatedType> TypeRules::unify_distinct(const Types& types) const {
   using enum EvaluatedKind;
   const auto count = [&](EvaluatedKind kind) {
-    return static_cast<std::size_t>(std::count_if(
-        types.begin(), types.end(), [&](const EvaluatedType& type) { return type.is(kind); }));
+    return static_cast<std::size_t>(
+        std::ranges::count_if(types, [&](const EvaluatedType& type) { return type.is(kind); }));
   };
   const std::size_t open = count(dynamic);
   const auto are_all = [&](std::size_t some) { return some + open == types.size(); };
@@ -219,9 +217,8 @@ TFPP_INLINE std::optional<EvaluatedType> TypeRules::to_collection(EvaluatedKind 
 TFPP_INLINE std::optional<EvaluatedType> TypeRules::unify_objects(const Types& types) const {
   const auto& first = types.front().attributes();
   for (const EvaluatedType& type : types) {
-    const bool is_alike =
-        std::equal(type.attributes().begin(), type.attributes().end(), first.begin(), first.end(),
-                   [](const auto& a, const auto& b) { return a.name == b.name; });
+    const bool is_alike = std::ranges::equal(
+        type.attributes(), first, [](const auto& a, const auto& b) { return a.name == b.name; });
     if (!is_alike) return to_collection(EvaluatedKind::map, parts_of(types), types);
   }
   std::vector<EvaluatedType::Attribute> attributes;

@@ -156,8 +156,8 @@ inline void sort_members(std::vector<EvaluatedValue::Member>& members) {
   for (Member& member : members) {
     if (!text::is_surely_normal(member.name)) member.name = text::normalize(member.name);
   }
-  std::stable_sort(members.begin(), members.end(),
-                   [](const Member& a, const Member& b) { return a.name < b.name; });
+  std::ranges::stable_sort(members,
+                           [](const Member& a, const Member& b) { return a.name < b.name; });
   std::size_t size = 0;
   for (Member& member : members) {
     if (size != 0 && members[size - 1].name == member.name) --size;
@@ -203,7 +203,7 @@ TFPP_INLINE std::size_t EvaluatedValue::find(std::string_view key) const {
   if (!has_content()) return size();
   if (kind() == EvaluatedKind::object) return type_.find(key);
   const std::vector<std::string>& keys = items().keys;
-  const auto found = std::lower_bound(keys.begin(), keys.end(), key);
+  const auto found = std::ranges::lower_bound(keys, key);
   const bool is_found = found != keys.end() && *found == key;
   return is_found ? static_cast<std::size_t>(found - keys.begin()) : size();
 }

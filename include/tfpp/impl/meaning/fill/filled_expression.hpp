@@ -56,7 +56,7 @@ class FilledExpression {
     for (const Reference& used : variable.uses) {
       const std::string address = used.address.text();
       const std::string root = address.substr(0, address.find('.'));
-      if (std::find(iterators.begin(), iterators.end(), root) == iterators.end()) continue;
+      if (std::ranges::find(iterators, root) == iterators.end()) continue;
       variable.reject({"an iterator in ", at_.block.address(), ", ", at_.path, " would capture ",
                        address, "; pass it through a local value"});
     }

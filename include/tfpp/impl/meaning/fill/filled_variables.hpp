@@ -3,6 +3,7 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
+#include <tfpp/impl/meaning/fill/input_problems.hpp>
 #include <tfpp/impl/meaning/fill/typed_spelling.hpp>
 #include <tfpp/impl/meaning/fill/yaml_scalars.hpp>
 #include <tfpp/impl/meaning/secrets/secret_index.hpp>
@@ -35,9 +36,28 @@ struct FilledVariable {
   bool types_nulls = false;
   /// Holds `given`, if that is a copy in which `YamlScalars` has changed a scalar.
   std::optional<Value> retyped{};
+  /// Whether the value could not be converted, so that nothing is known of it.
+  bool is_rejected = false;
 
-  [[noreturn]] void reject(std::initializer_list<std::string_view> reason) const {
-    fail({"cannot fill var.", declaration.label(0), ": ", joined(reason)});
+  [[nodiscard]] bool has_default() const {
+    return node_of(given) == node_of(declaration.get("default"));
+  }
+
+  /// Throws an error about the value. A default of the wrong type is the template's fault.
+  /// @param inside See `about_value`.
+  [[noreturn]] void reject(std::string_view reason, Finding finding,
+                           std::string_view inside = {}) const {
+    if (has_default() && finding.violates(rules::invalid_variable_value))
+      finding = {rules::invalid_template, finding.detail};
+    fail_with(joined({"cannot fill var.", declaration.label(0), ": ", reason}),
+              about_value(finding, declaration.label(0), inside));
+  }
+  [[noreturn]] void reject(std::initializer_list<std::string_view> reason,
+                           const Rule& rule = rules::invalid_variable_value) const {
+    reject(joined(reason), {rule, joined(reason)});
+  }
+  [[noreturn]] void reject(const ConversionProblem& problem) const {
+    reject(problem.text(), {rules::invalid_variable_value, problem.message}, problem.path);
   }
 
   /// Returns the addresses that take the variable's place in `depends_on`.
@@ -84,26 +104,42 @@ class FilledVariables final : public EvaluationHooks {
   /// of a values file.
   void add(const ObjectMember& member) {
     if (is_skipped(member)) return;
-    FilledVariable& variable = start(member.name, member.value);
-    retype_scalars(variable, type_for_scalars(variable));
-    prepare(variable);
-    // A collection of `any` converts its numbers to strings if it also has a string.
-    if (variable.constraint.type().has_dynamic() && retype_scalars(variable, variable.value.type()))
+    problems_.attempt([&] {
+      FilledVariable& variable = start(member.name, member.value);
+      retype_scalars(variable, type_for_scalars(variable));
       prepare(variable);
+      // A collection of `any` converts its numbers to strings if it also has a string.
+      if (variable.constraint.type().has_dynamic() &&
+          retype_scalars(variable, variable.value.type()))
+        prepare(variable);
+    });
   }
 
   /// Converts the default of a variable.
   void add_default(const BlockView& variable) {
-    prepare(start(variable.label(0), variable.at("default")));
+    problems_.attempt([&] { prepare(start(variable.label(0), variable.at("default"))); });
   }
+
+  /// Returns the errors of `add` and `add_default`, until `validate_all` throws them.
+  [[nodiscard]] InputProblems& problems() noexcept { return problems_; }
 
   /// Returns the variables in the order in which they were added.
   [[nodiscard]] const std::vector<FilledVariable*>& all() noexcept { return in_order_; }
 
-  void validate_all() {
-    for (const FilledVariable* const variable : in_order_)
-      for (const BlockView& validation : variable->declaration.blocks("validation"))
-        if (!passes(*variable, validation)) reject_undecided(*variable, validation);
+  /// @param is_postponed Returns whether a validation stays in the result, so that Terraform can
+  ///   decide it.
+  /// @throws Error with all wrong values and failed validations.
+  void validate_all(FunctionRef<bool(const BlockView&)> is_postponed) {
+    for (const FilledVariable* const variable : in_order_) {
+      if (variable->is_rejected) continue;
+      for (const BlockView& validation : variable->declaration.blocks("validation")) {
+        problems_.attempt([&] {
+          const bool has_passed = passes(*variable, validation);
+          if (!is_postponed(validation) && !has_passed) reject_undecided(*variable, validation);
+        });
+      }
+    }
+    problems_.reject();
   }
 
   /// Returns false if the validation cannot be decided.
@@ -111,7 +147,12 @@ class FilledVariables final : public EvaluationHooks {
   bool passes(const FilledVariable& variable, const BlockView& validation) {
     EvaluationBudget budget = conversion_budget(variable.value);
     const EvaluatedArgument result = evaluate_value(validation.at("condition"), *this, budget);
-    if (!result.ok()) variable.reject({subject_of(validation), " fails: ", detail_of(result)});
+    if (!result.ok() && variable.value.is_null() && !variable.has_default())
+      variable.reject(joined({subject_of(validation), " fails: ", detail_of(result)}),
+                      {rules::failed_validation, "The value must not be null."});
+    if (!result.ok())
+      variable.reject({subject_of(validation), " fails: ", detail_of(result)},
+                      rules::invalid_template);
     const EvaluatedValue verdict = convert(result.value, EvaluatedType::boolean()).value;
     if (!verdict.is_known()) return false;
     if (verdict.has_content() && verdict.as_bool()) return true;
@@ -120,7 +161,10 @@ class FilledVariables final : public EvaluationHooks {
     const bool is_shown = message.has_content() && message.kind() == EvaluatedKind::string &&
                           marks_of(message) == EvaluatedMarks::none &&
                           may_show(node_of(source), message.as_string());
-    variable.reject({subject_of(validation), " fails", is_shown ? ": " + message.as_string() : ""});
+    variable.reject(
+        joined({subject_of(validation), " fails", is_shown ? ": " + message.as_string() : ""}),
+        {reads_given_value(validation) ? rules::failed_validation : rules::invalid_template,
+         is_shown ? message.as_string() : "The value is not valid."});
   }
 
   [[noreturn]] void reject_undecided(const FilledVariable& variable,
@@ -128,7 +172,8 @@ class FilledVariables final : public EvaluationHooks {
     variable.reject(
         {"cannot decide ", subject_of(validation), "; ",
          lacks_library_ ? "link tfpp::functions" : "pass literals for all that it reads",
-         ", or first remove it from the variable with erase_blocks(\"validation\")"});
+         ", or first remove it from the variable with erase_blocks(\"validation\")"},
+        rules::invalid_template);
   }
 
   [[nodiscard]] const Document& document() const noexcept { return document_; }
@@ -138,7 +183,7 @@ class FilledVariables final : public EvaluationHooks {
     auto index = std::make_unique<SecretIndex>();
     index->add(document_);
     for (const FilledVariable* const variable : in_order_) {
-      if (node_of(variable->given) != node_of(variable->declaration.get("default")))
+      if (!variable->has_default())
         index->add_given({variable->declaration.label(0), variable->given});
     }
     return index;
@@ -177,7 +222,7 @@ class FilledVariables final : public EvaluationHooks {
     const Address address = read_address(reference).address;
     if (const FilledVariable* variable = find(address)) {
       ++reads_;
-      return {variable->value, 1};
+      return {variable->is_rejected ? EvaluatedValue() : variable->value, 1};
     }
     const auto found = locals_.find(address.name);
     if (address.kind != AddressKind::local || found == locals_.end()) return {};
@@ -212,8 +257,10 @@ class FilledVariables final : public EvaluationHooks {
 
   [[noreturn]] void fail_unknown(std::string_view name) const {
     const std::string_view similar = similar_variable(name);
-    fail({"cannot fill var.", name, ": the document does not declare it",
-          similar.empty() ? "" : joined({"; did you mean \"", similar, "\"?"})});
+    const std::string hint = similar.empty() ? "" : joined({"; did you mean \"", similar, "\"?"});
+    fail_with(
+        joined({"cannot fill var.", name, ": the document does not declare it", hint}),
+        about_value({rules::undeclared_variable_value, "there is no such variable" + hint}, name));
   }
 
   [[nodiscard]] bool is_skipped(const ObjectMember& member) const {
@@ -229,10 +276,10 @@ class FilledVariables final : public EvaluationHooks {
   FilledVariable& start(std::string_view name, const ValueReader& value) {
     const BlockView& block = declaration(name);
     FilledVariable& variable = filled_[name];
-    variable = {block, value};
+    variable = {.declaration = block, .given = value, .is_rejected = true};
+    in_order_.push_back(&variable);
     if (const ValueReader type = block.get("type"); type.exists())
       variable.constraint = TypeConstraint(type.as_type());
-    in_order_.push_back(&variable);
     return variable;
   }
 
@@ -290,11 +337,10 @@ class FilledVariables final : public EvaluationHooks {
     const Converted result = variable.constraint.convert(evaluated.value);
     if (result.problem) {
       // The message quotes the keys that lead to the problem, unless the value has a mark.
-      if (!secrets()->messages().are_in_keys(node_of(value)))
-        variable.reject({result.problem->text()});
+      if (!secrets()->messages().are_in_keys(node_of(value))) variable.reject(*result.problem);
       const Converted hidden =
           variable.constraint.convert(with_marks(evaluated.value, EvaluatedMarks::sensitive));
-      variable.reject({hidden.problem ? hidden.problem->text() : "the value has the wrong type"});
+      variable.reject(hidden.problem.value_or(ConversionProblem{"the value has the wrong type"}));
     }
     if (!result.value.is_known() && node_of(value).is_compound() &&
         !may_refer_to_anything(node_of(value)))
@@ -315,13 +361,26 @@ class FilledVariables final : public EvaluationHooks {
     variable.value = converted(variable, variable.given);
     if (may_refer_to_anything(node_of(variable.given)))
       variable.uses = references(variable.given.as_expr());
-    if (block.get("nullable").value_or(true)) return;
-    if (const ValueReader value = block.get("default"); value.exists())
-      variable.fallback = converted(variable, value);
+    if (!block.get("nullable").value_or(true)) replace_null(variable);
+    variable.is_rejected = false;
+  }
+
+  void replace_null(FilledVariable& variable) const {
+    if (const ValueReader value = variable.declaration.get("default"); value.exists())
+      variable.fallback = converted({variable.declaration, value, variable.constraint}, value);
     if (!variable.value.is_null()) return;
     if (!variable.fallback)
       variable.reject({"the value is null, but the variable is not nullable"});
     variable.value = *variable.fallback;
+  }
+
+  /// A validation that reads only defaults fails for every caller.
+  [[nodiscard]] bool reads_given_value(const BlockView& validation) const {
+    for (const Reference& used : references(validation.at("condition").as_expr()))
+      if (const FilledVariable* const read = find(used.address);
+          read == nullptr || !read->has_default())
+        return true;
+    return false;
   }
 
   [[nodiscard]] std::string subject_of(const BlockView& validation) const {
@@ -335,6 +394,7 @@ class FilledVariables final : public EvaluationHooks {
   std::unordered_map<std::string_view, FilledVariable> filled_{};
   std::vector<FilledVariable*> in_order_{};
   std::unordered_map<std::string_view, Local> locals_{};
+  InputProblems problems_{};
   std::size_t reads_ = 0;
   std::size_t depth_ = 0;
   bool lacks_library_ = false;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/text/replaced_spans.hpp>
 #include <tfpp/impl/document/expr/marks.hpp>
 #include <tfpp/impl/document/expr/reference_walk.hpp>
 #include <tfpp/impl/meaning/edit/data_source_locals.hpp>
@@ -76,8 +77,7 @@ class IndirectReferences {
     const ParsedSyntax parsed = parse_as(role, text);
     if (!parsed.ok()) return;
     const bool takes_steps = is_always_evaluated(at, parsed.tree());
-    std::string edited;
-    std::size_t done = 0;
+    detail::text::ReplacedSpans edits(text);
     const auto replace = [&](const SyntaxNode& node, const std::vector<std::string_view>& names) {
       const Reference used = read_address(node);
       if (used.address.kind != AddressKind::resource || dependencies_.contains(used.address.text()))
@@ -86,12 +86,11 @@ class IndirectReferences {
         if (name == "local") fail({"the iterator local would hide a local value; rename it"});
       Target target{used.address.name.substr(0, used.address.name.find(scope_mark)), used.end};
       if (takes_steps) add_constant_steps(target, node, text);
-      edited.append(text, done, used.begin - done);
-      edited += local_for(text.substr(used.begin, target.end - used.begin), target.name);
-      done = target.end;
+      edits.replace(used.begin, target.end,
+                    local_for(text.substr(used.begin, target.end - used.begin), target.name));
     };
     for_each_reference(parsed.tree(), at.local_names, replace);
-    if (done != 0) values_.replace_text(value, edited.append(text.substr(done)));
+    if (const auto edited = std::move(edits).result()) values_.replace_text(value, *edited);
   }
 
   /// Terraform evaluates every local value. So a step such as `[0]` must stay in the block if its

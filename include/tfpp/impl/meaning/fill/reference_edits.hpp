@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/text/grapheme_cluster.hpp>
+#include <tfpp/impl/base/text/replaced_spans.hpp>
 #include <tfpp/impl/language/syntax/native_text.hpp>
 #include <tfpp/impl/meaning/fill/positions.hpp>
 
@@ -95,22 +96,19 @@ class ReferenceEdits {
 
   /// @param escape writes a string in place of its interpolation, unless it is null
   [[nodiscard]] std::string edited(Escaper escape) const {
-    std::string out;
-    std::size_t done = 0;
+    text::ReplacedSpans out(text_);
     for (const Edit& edit : edits_) {
-      out.append(text_, done, edit.begin - done);
-      done = edit.end;
       if (escape != nullptr && edit.literal) {
-        out.resize(out.size() - 2);
-        escape(out, *edit.literal);
-        ++done;
+        std::string escaped;
+        escape(escaped, *edit.literal);
+        out.replace(edit.begin - 2, edit.end + 1, escaped);
         continue;
       }
-      out += edit.native;
       // A bare word must not join a keyword that follows the reference's bracket.
-      if (text::identifier_length(text_.substr(done)) != 0) out += ' ';
+      const bool joins = text::identifier_length(text_.substr(edit.end)) != 0;
+      out.replace(edit.begin, edit.end, joined({edit.native, joins ? " " : ""}));
     }
-    return out.append(text_, done);
+    return std::move(out).result().value_or(std::string(text_));
   }
 
   std::string_view text_;

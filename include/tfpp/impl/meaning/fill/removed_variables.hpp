@@ -47,7 +47,8 @@ class RemovedVariables {
       if (variable == nullptr || of_caller_.contains(used.address.name)) continue;
       variable->reject(
           {place_of(at.value).name, " in ", at.block.address(),
-           " takes no variable; write a constant there, and change it in the result with edit"});
+           " takes no variable; write a constant there, and change it in the result with edit"},
+          rules::invalid_template);
     }
   }
 

@@ -65,7 +65,7 @@ T read_struct(StructReader& reader, const ValueReader& object,
               boost::mp11::mp_list<M...> /*types*/) {
   static constexpr StructReader::ReadMember readers[] = {read_member<M>..., nullptr};
   T out{};
-  reader.read_struct(object, MembersOf<T>(out).initial(), readers);
+  reader.read_struct(object, MembersOf<T>(out).for_reading(), readers);
   return out;
 }
 

@@ -25,14 +25,12 @@
 
 namespace tfpp::detail {
 
-/// Without `Owner`, MSVC may print the signature of another struct's member.
-template <class Owner, auto Value>
+template <auto Value>
 constexpr const char* signature() noexcept {
   return TFPP_SIGNATURE;
 }
 
-// Members. Boost.PFR is not used, because with g++ 12 it crashes the compiler on a member such as
-// `vector<string> zones{"a"}`.
+// Members. Boost.PFR is not used, because it has no names of members before Boost 1.84.
 
 inline constexpr std::size_t most_members = 100;
 
@@ -145,9 +143,8 @@ struct NextMember<std::index_sequence<Before...>> {
 
 template <class T, std::size_t... Indexes>
 TFPP_HIDDEN MemberNames member_names_by(std::index_sequence<Indexes...> /*indexes*/) {
-  static constexpr const char* signatures[] = {
-      signature<T, with_members(unconstructed<T>.value,
-                                NextMember<std::make_index_sequence<Indexes>>())>()...};
+  static constexpr const char* signatures[] = {signature<with_members(
+      unconstructed<T>.value, NextMember<std::make_index_sequence<Indexes>>())>()...};
   static std::string_view names[sizeof...(Indexes)];
   static const MemberNames found = find_member_names(signatures, sizeof...(Indexes), names);
   return found;
@@ -189,8 +186,7 @@ struct Candidates<E, std::integer_sequence<int, Offsets...>> {
   static constexpr auto find = find_names;
   static constexpr std::size_t count = sizeof...(Offsets);
   static constexpr int lowest = std::is_signed_v<std::underlying_type_t<E>> ? -128 : 0;
-  static constexpr const char* signatures[] = {
-      signature<void, static_cast<E>(lowest + Offsets)>()...};
+  static constexpr const char* signatures[] = {signature<static_cast<E>(lowest + Offsets)>()...};
   static constexpr unsigned long long values[] = {number_of(static_cast<E>(lowest + Offsets))...};
 };
 template <class E, template <class...> class List, class... Described>

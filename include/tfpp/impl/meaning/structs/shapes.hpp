@@ -35,11 +35,36 @@ ValueView view_of(const void* member) {
   return *static_cast<const M*>(member);
 }
 
+template <class T, class Types = MemberTypes<T>>
+class MembersOf;
+
+/// Compares part by part, because a type that is only read need not be a value.
+template <class M>
+bool are_alike(const M& a, const M& b) {
+  if constexpr (PlainStruct<M>) {
+    return MembersOf<M>(a).are_like(MembersOf<M>(b));
+  } else if constexpr (is_std_optional<M>) {
+    return a && b ? are_alike(*a, *b) : !a && !b;
+  } else if constexpr (PairLike<M> && !EmitsValue<M>) {
+    return are_alike(a.first, b.first) && are_alike(a.second, b.second);
+  } else if constexpr (Range<M> && !OnlyIterable<M> && !EmitsValue<M>) {
+    auto other = b.begin();
+    for (const auto& element : a)
+      if (other == b.end() || !are_alike<ElementOf<M>>(element, *other++)) return false;
+    return other == b.end();
+  } else if constexpr (Viewable<M, true>) {
+    return have_same_value(view_of<M>, &a, &b);
+  } else if constexpr (std::equality_comparable<M>) {
+    return a == b;
+  } else {
+    return true;
+  }
+}
+
 template <class M>
 bool is_blank([[maybe_unused]] const void* member) {
   if constexpr (std::default_initializable<M>) {
-    const M blank{};
-    return have_same_value(view_of<M>, member, &blank);
+    return are_alike(*static_cast<const M*>(member), M{});
   } else {
     return false;
   }
@@ -49,8 +74,6 @@ template <class T>
 std::string type_text_of();
 
 /// Fills in the tables for one object. Each array has a spare element, so that none is empty.
-template <class T, class Types = MemberTypes<T>>
-class MembersOf;
 template <class T, class... M>
 class MembersOf<T, boost::mp11::mp_list<M...>> {
  public:
@@ -65,11 +88,25 @@ class MembersOf<T, boost::mp11::mp_list<M...>> {
     return {member_names<T>(), views, addresses_};
   }
 
+  [[nodiscard]] bool are_like([[maybe_unused]] const MembersOf& other) const {
+    [[maybe_unused]] std::size_t i = 0;
+    return (
+        (++i, are_alike<std::remove_const_t<M>>(*static_cast<const M*>(addresses_[i - 1]),
+                                                *static_cast<const M*>(other.addresses_[i - 1]))) &&
+        ...);
+  }
+
   /// @pre The object is new.
   [[nodiscard]] InitialMembers initial() {
+    InitialMembers members = for_reading();
+    members.views = all().views;
+    return members;
+  }
+  /// Like `initial`, but without `views`.
+  [[nodiscard]] InitialMembers for_reading() {
     [[maybe_unused]] MemberDefault* next = defaults_;
     ((*next++ = {is_blank<std::remove_const_t<M>>, is_std_optional<std::remove_const_t<M>>}), ...);
-    const InitialMembers members{all(), defaults_};
+    const InitialMembers members{{member_names<T>(), nullptr, addresses_}, defaults_};
     if constexpr (requires { static_cast<const void*>(&T::optional_members); }) {
       static_assert(!TextLike<std::remove_cv_t<decltype(T::optional_members)>>,
                     "optional_members is a list, even of one name; put braces around it");

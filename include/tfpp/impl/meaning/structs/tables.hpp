@@ -25,7 +25,7 @@ struct MemberNames {
 
 /// Sets each of `names` to the last name in its signature, or to nothing if that ends with a
 /// number.
-/// @throws Error for a signature that is not in the form of g++, clang or MSVC.
+/// @throws Error for a signature that is not in the form of g++ or clang.
 MemberNames find_names(const char* const* signatures, std::size_t count, std::string_view* names);
 /// Like `find_names`, but each signature must have a name.
 MemberNames find_member_names(const char* const* signatures, std::size_t count,

@@ -27,11 +27,8 @@ inline std::string_view without_underscore(std::string_view name) noexcept {
 
 /// Returns a signature up to the end of its last template argument, or nothing.
 inline std::string_view up_to_last_argument(std::string_view signature) noexcept {
-  if (signature.ends_with(']') && signature.contains("Value = "))
-    return signature.substr(0, signature.size() - 1);
-  for (const std::string_view ending : {">(void) noexcept", ">(void)"})
-    if (signature.ends_with(ending)) return signature.substr(0, signature.size() - ending.size());
-  return {};
+  if (!signature.ends_with(']') || !signature.contains("Value = ")) return {};
+  return signature.substr(0, signature.size() - 1);
 }
 
 TFPP_INLINE MemberNames find_names(const char* const* signatures, std::size_t count,
@@ -98,7 +95,7 @@ inline std::optional<Value> try_value(ViewOf view, const void* member) {
 TFPP_INLINE bool have_same_value(ViewOf view, const void* a, const void* b) {
   const std::optional<Value> first = try_value(view, a);
   const std::optional<Value> second = try_value(view, b);
-  return first && second && to_native(*first) == to_native(*second);
+  return first && second ? to_native(*first) == to_native(*second) : !first && !second;
 }
 
 /// @param list the name of the list that has `name`
@@ -118,14 +115,13 @@ TFPP_INLINE void InitialMembers::list_as_required(std::string_view name) const {
 }
 
 inline std::optional<Value> default_of(const InitialMembers& members, std::size_t index) {
-  const MemberDefault& facts = members.defaults[index];
-  if (facts.is_required || (!facts.is_listed && facts.is_blank(members.addresses[index])))
-    return std::nullopt;
+  if (!members.has_default(index)) return std::nullopt;
   return try_value(members.views[index], members.addresses[index]);
 }
 
 TFPP_INLINE bool InitialMembers::has_default(std::size_t index) const {
-  return default_of(*this, index).has_value();
+  const MemberDefault& facts = defaults[index];
+  return !facts.is_required && (facts.is_listed || !facts.is_blank(addresses[index]));
 }
 
 TFPP_INLINE std::string object_type_text(const InitialMembers& members, const TypeTextOf* types) {

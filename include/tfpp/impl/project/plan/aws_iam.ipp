@@ -130,7 +130,7 @@ inline std::vector<std::size_t> written_order(const EvaluatedValue& value) {
                                         "Effect",      "Action",    "NotAction",    "Resource",
                                         "NotResource", "Principal", "NotPrincipal", "Condition"};
   std::vector<std::size_t> order(value.size());
-  std::iota(order.begin(), order.end(), 0);
+  std::ranges::iota(order, std::size_t{0});
   const auto rank = [&](std::size_t i) {
     return std::pair(std::ranges::find(names, value.key(i)), i);
   };

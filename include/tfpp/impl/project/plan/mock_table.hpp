@@ -195,7 +195,7 @@ class MockTable {
                                        EvaluationBudget& budget) {
     std::vector<Entry*> found = declare_function(name);
     if (found.empty() || !budget.spend(by_word_["::"].size())) return std::nullopt;
-    std::stable_sort(found.begin(), found.end(), is_weaker);
+    std::ranges::stable_sort(found, is_weaker);
     const EvaluatedValue given = EvaluatedValue::tuple(arguments());
     for (Entry* entry : found) entry->note_call(given);
     if (hiding_ == Hiding::computed && !given.is_wholly_known()) return std::nullopt;
@@ -557,7 +557,7 @@ class MockTable {
           found.push_back(entry);
       }
     }
-    std::stable_sort(found.begin(), found.end(), is_weaker);
+    std::ranges::stable_sort(found, is_weaker);
     return found;
   }
 

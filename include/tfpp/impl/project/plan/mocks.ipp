@@ -88,63 +88,29 @@ TFPP_INLINE Mocks& Mocks::operator=(const Mocks& other) = default;
 TFPP_INLINE Mocks& Mocks::operator=(Mocks&& other) noexcept = default;
 TFPP_INLINE Mocks::~Mocks() = default;
 
-TFPP_INLINE Mocks& Mocks::data(std::string_view pattern, const Object& attributes,
-                               std::source_location where) & TFPP_LIFETIMEBOUND {
-  all_.push_back({detail::Mock::Kind::data, std::string(pattern), attributes, nullptr, where});
-  return *this;
-}
-
-TFPP_INLINE Mocks& Mocks::resource(std::string_view pattern, const Object& attributes,
-                                   std::source_location where) & TFPP_LIFETIMEBOUND {
-  all_.push_back({detail::Mock::Kind::resource, std::string(pattern), attributes, nullptr, where});
-  return *this;
-}
-
-TFPP_INLINE Mocks& Mocks::add_mock(detail::Mock mock) TFPP_LIFETIMEBOUND {
+TFPP_INLINE void Mocks::add_mock(detail::Mock mock) {
   alive_.check();
-  all_.emplace_back(std::move(mock)).values = Object();
-  return *this;
+  if (mock.callable || mock.shipped != nullptr) mock.values = Object();
+  all_.push_back(std::move(mock));
 }
 
-TFPP_INLINE Mocks& Mocks::module(std::string_view pattern, const Object& outputs,
-                                 std::source_location where) & TFPP_LIFETIMEBOUND {
-  all_.push_back({detail::Mock::Kind::module, std::string(pattern), outputs, nullptr, where});
-  return *this;
-}
-
-TFPP_INLINE Mocks& Mocks::function(std::string_view name, const ValueView& result,
-                                   std::source_location where) & TFPP_LIFETIMEBOUND {
-  all_.push_back({detail::Mock::Kind::function, std::string(name), Value(result), nullptr, where});
-  return *this;
-}
-
-TFPP_INLINE Mocks& Mocks::function(std::string_view name, const List<>& arguments,
-                                   const ValueView& result,
-                                   std::source_location where) & TFPP_LIFETIMEBOUND {
-  all_.push_back(
-      {detail::Mock::Kind::function, std::string(name), Value(result), arguments, where});
-  return *this;
-}
-
-TFPP_INLINE Mocks& Mocks::optional() & TFPP_LIFETIMEBOUND {
+TFPP_INLINE void Mocks::make_last_optional() {
   alive_.check();
   if (all_.empty())
     throw Error("there is no mock to make optional; call optional() after adding one");
   all_.back().is_optional = true;
-  return *this;
 }
 
-TFPP_INLINE Mocks& Mocks::add(const BlockView& block) & TFPP_LIFETIMEBOUND {
+TFPP_INLINE void Mocks::add_block(const BlockView& block) {
   alive_.check();
   if (!detail::read_mocks(all_, settings_, block)) {
     detail::fail({"cannot use a \"", block.type(),
                   "\" block in an offline plan; add a mock or an override of a provider, a "
                   "resource, a data source or a module"});
   }
-  return *this;
 }
 
-TFPP_INLINE Mocks& Mocks::add(const Document& file) & TFPP_LIFETIMEBOUND {
+TFPP_INLINE void Mocks::add_file(const Document& file) {
   alive_.check();
   if (const detail::Source& source = detail::DocumentAccess::source(file); source.has_errors) {
     detail::fail(
@@ -176,7 +142,6 @@ TFPP_INLINE Mocks& Mocks::add(const Document& file) & TFPP_LIFETIMEBOUND {
     }
     if (block.type() != grammar::run_block.name) detail::read_mocks(all_, settings_, block, outer);
   }
-  return *this;
 }
 
 }  // namespace tfpp

@@ -16,16 +16,14 @@ namespace tfpp::detail {
 /// Returns the attribute with this name, or null. Logarithmic.
 inline const PlannedAttribute* find_attribute(const std::vector<PlannedAttribute>& sorted,
                                               std::string_view name) {
-  const auto found = std::lower_bound(
-      sorted.begin(), sorted.end(), name,
-      [](const PlannedAttribute& one, std::string_view wanted) { return one.name < wanted; });
+  const auto found = std::ranges::lower_bound(sorted, name, {}, &PlannedAttribute::name);
   return found == sorted.end() || found->name != name ? nullptr : &*found;
 }
 
 inline void sort_attributes(std::vector<PlannedAttribute>& attributes) {
-  std::stable_sort(
-      attributes.begin(), attributes.end(),
-      [](const PlannedAttribute& a, const PlannedAttribute& b) { return a.name < b.name; });
+  std::ranges::stable_sort(attributes, [](const PlannedAttribute& a, const PlannedAttribute& b) {
+    return a.name < b.name;
+  });
 }
 
 /// Completes the attributes that an object has been given with what its schema says of the others.

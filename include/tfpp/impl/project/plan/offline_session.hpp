@@ -31,16 +31,17 @@ class OfflineSession {
   explicit OfflineSession(const OfflineOptions& options, bool is_staged = false)
       : options_(options),
         variables_(options.variables),
-        inputs_{options.target,
-                {},
-                options.workspace,
-                MockTable(options.mocks),
-                is_staged,
-                &Access::settings(options.mocks),
-                options.allow_deferral,
-                options.ignore_imports,
-                options.unknown_workspace && options.workspace == OfflineOptions().workspace,
-                options.allow_missing_files} {
+        inputs_{{.target = options.target,
+                 .variables = {},
+                 .workspace = options.workspace,
+                 .is_staged = is_staged,
+                 .test = &Access::settings(options.mocks),
+                 .allows_deferral = options.allow_deferral,
+                 .ignores_imports = options.ignore_imports,
+                 .has_unknown_workspace =
+                     options.unknown_workspace && options.workspace == OfflineOptions().workspace,
+                 .allows_missing_files = options.allow_missing_files},
+                MockTable(options.mocks)} {
     for (const std::string& path : options.variable_files) {
       // Terraform takes any name for such a file.
       const Syntax syntax = path.ends_with(".json") ? Syntax::json : Syntax::native;

@@ -24,7 +24,7 @@ using EnteredCall = std::pair<BlockView, const CheckedModule*>;
 /// @param calls the calls that lead to the block's module, the innermost last
 inline std::string root_provider(const CheckedModule& root, const BlockView& block,
                                  const std::vector<EnteredCall>& calls) {
-  std::optional<std::string> key =
+  std::optional<ProviderKey> key =
       (calls.empty() ? root : *calls.back().second).provider_key(provider_named_by(block));
   for (std::size_t i = calls.size(); key && i-- != 0;)
     key =

@@ -46,7 +46,7 @@ class PlanPlugins {
   void add(const CheckedModule& module) {
     for_each_version_constraint(
         module.merged(), [&](std::string_view name, const ValueReader& value) {
-          constraints_[module.provider_key({name, {}})].add(module, name, text_in(value));
+          constraints_[module.provider_key({name, {}}).source].add(module, name, text_in(value));
         });
     for (const BlockView& block : module.merged().blocks(grammar::terraform_block.name)) {
       const std::string_view constraint = text_in(block.get("required_version"));

@@ -132,8 +132,7 @@ class PlanScope final : public InstanceScope {
     causes_.add(plan_.inputs.notes.offline(
         joined({operation, " is not computed because the program does not link tfpp::functions"}),
         /*is_about_library=*/true));
-    if (std::find(lacking_.begin(), lacking_.end(), operation) == lacking_.end())
-      lacking_.emplace_back(operation);
+    if (std::ranges::find(lacking_, operation) == lacking_.end()) lacking_.emplace_back(operation);
   }
 
   bool terraform_knows(const EvaluatedValue& unknown) override {

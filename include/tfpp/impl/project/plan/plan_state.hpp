@@ -76,13 +76,12 @@ struct PlannedBlock {
 /// The outputs of the roots that a root reads, by the name of the `terraform_remote_state` block.
 using RemoteStates = std::map<std::string, Traced, std::less<>>;
 
-/// What the plans of all roots of a project share.
-struct PlanInputs {
+/// What the caller has decided for a plan.
+struct PlanSettings {
   std::optional<Target> target;
   /// The values of root variables.
   std::map<std::string_view, ValueReader> variables;
   std::string workspace;
-  MockTable mocks;
   /// Whether the roots are temporary copies, whose place says nothing about `path.cwd`.
   bool is_staged = false;
   const TestSettings* test = nullptr;
@@ -90,6 +89,11 @@ struct PlanInputs {
   bool ignores_imports = false;
   bool has_unknown_workspace = false;
   bool allows_missing_files = false;
+};
+
+/// What the plans of all roots of a project share.
+struct PlanInputs : PlanSettings {
+  MockTable mocks;
   CauseNotes notes{};
   /// Whether the latest plan has used `terraform.workspace`.
   bool has_read_workspace = false;

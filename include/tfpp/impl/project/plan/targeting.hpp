@@ -24,10 +24,9 @@ inline bool skips_objects(const Plan& plan) {
   for (const ResourceChange& change : plan.changes)
     planned.insert({change.address, change.previous_address});
   const std::vector<StateResource>& objects = plan.prior_state.resources;
-  return !planned.empty() &&
-         std::any_of(objects.begin(), objects.end(), [&](const StateResource& object) {
-           return !object.is_data && !planned.contains(object.address);
-         });
+  return !planned.empty() && std::ranges::any_of(objects, [&](const StateResource& object) {
+    return !object.is_data && !planned.contains(object.address);
+  });
 }
 
 /// Returns whether the change is for an instance that the configuration declares.
@@ -39,11 +38,9 @@ inline bool keeps_object(const ResourceChange& change) {
 /// Returns whether the plan may come from `-destroy`, which skips most of the configuration.
 inline bool may_be_destroy_plan(const Plan& plan) {
   if (!plan.json["planned_values"]["outputs"].empty()) return false;
-  if (!plan.changes.empty())
-    return std::none_of(plan.changes.begin(), plan.changes.end(), keeps_object);
+  if (!plan.changes.empty()) return std::ranges::none_of(plan.changes, keeps_object);
   const std::vector<StateResource>& objects = plan.prior_state.resources;
-  return std::all_of(objects.begin(), objects.end(),
-                     [](const StateResource& object) { return object.is_data; });
+  return std::ranges::all_of(objects, [](const StateResource& object) { return object.is_data; });
 }
 
 /// Returns whether an output of the root module has no change, not even a no-op.

@@ -45,16 +45,9 @@ class TestComparison {
 
  private:
   [[nodiscard]] Plan planned_again(MockTable::Hiding hiding) const {
-    PlanInputs inputs{inputs_.target,
-                      inputs_.variables,
-                      inputs_.workspace,
-                      MockTable(options_.mocks, hiding),
-                      inputs_.is_staged,
-                      inputs_.test,
-                      inputs_.allows_deferral && hiding != MockTable::Hiding::computed,
-                      inputs_.ignores_imports,
-                      inputs_.has_unknown_workspace,
-                      inputs_.allows_missing_files};
+    PlanSettings settings = static_cast<const PlanSettings&>(inputs_);
+    if (hiding == MockTable::Hiding::computed) settings.allows_deferral = false;
+    PlanInputs inputs{std::move(settings), MockTable(options_.mocks, hiding)};
     return OfflinePlanner(module_, {}, inputs, states_).run();
   }
 

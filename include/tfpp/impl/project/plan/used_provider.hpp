@@ -15,9 +15,9 @@ namespace tfpp::detail {
 /// it.
 inline std::string provider_used_by(const BlockInstances& block) {
   const ModuleInstance* at = &block.module;
-  std::string key = at->facts.module.provider_key(provider_named_by(block.block));
+  ProviderKey key = at->facts.module.provider_key(provider_named_by(block.block));
   for (; at->call != nullptr; at = &at->call->module) {
-    const std::optional<std::string> outer =
+    const std::optional<ProviderKey> outer =
         key_in_caller(at->call->module.facts.module, at->call->block, at->facts.module, key);
     if (!outer) break;
     key = *outer;

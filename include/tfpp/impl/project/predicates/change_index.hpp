@@ -74,7 +74,7 @@ class ChangeIndex {
       if (fewest == nullptr || found->second.size() < fewest->size()) fewest = &found->second;
     }
     std::vector<std::size_t> out(fewest == nullptr ? size_ : 0);
-    std::iota(out.begin(), out.end(), 0);
+    std::ranges::iota(out, std::size_t{0});
     if (fewest != nullptr) std::ranges::merge(*fewest, unreadable_, std::back_inserter(out));
     return out;
   }

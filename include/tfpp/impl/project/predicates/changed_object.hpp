@@ -165,7 +165,7 @@ class ChangedObject {
               node_of(value_).is_object() ? node_of(value_).member(text_in(name)) : ValueRef())
         marks_.not_computed.push_back(node);
     }
-    std::sort(marks_.not_computed.begin(), marks_.not_computed.end());
+    std::ranges::sort(marks_.not_computed);
   }
 
   Value value_;

@@ -196,8 +196,7 @@ inline constexpr std::string_view lacks_state =
 /// Returns whether an object of the plan moves.
 inline bool has_moves(const Plan& plan) {
   const auto moves = [](const ResourceChange& change) { return !change.previous_address.empty(); };
-  return std::any_of(plan.changes.begin(), plan.changes.end(), moves) ||
-         std::any_of(plan.drift.begin(), plan.drift.end(), moves);
+  return std::ranges::any_of(plan.changes, moves) || std::ranges::any_of(plan.drift, moves);
 }
 
 }  // namespace tfpp::detail

@@ -24,9 +24,9 @@ inline LoadedDirectory placed_like(const LoadedDirectory& module, const LoadedDi
 }
 
 inline bool has_variable_files(const LoadedDirectory& directory) {
-  return std::any_of(
-      directory.files().begin(), directory.files().end(),
-      [](const LoadedFile& file) { return file.document.kind() == FileKind::variables; });
+  return std::ranges::any_of(directory.files(), [](const LoadedFile& file) {
+    return file.document.kind() == FileKind::variables;
+  });
 }
 
 inline bool is_selected_by(const ObjectFilter& filter, const InventoryItem& item) {

@@ -48,9 +48,9 @@ class EarlierMoves {
     route_latest();
     for (const std::vector<std::size_t>& layer : layers()) route(layer);
     // Within one origin, what was added later leads to what was added before.
-    std::reverse(moves_.begin(), moves_.end());
-    std::stable_sort(moves_.begin(), moves_.end(),
-                     [](const Move& a, const Move& b) { return a.origin < b.origin; });
+    std::ranges::reverse(moves_);
+    std::ranges::stable_sort(moves_,
+                             [](const Move& a, const Move& b) { return a.origin < b.origin; });
   }
 
   /// Returns the moves to write before the new ones, oldest first.
@@ -164,8 +164,7 @@ class EarlierMoves {
     constexpr std::size_t most_addresses = 16;
     const auto add_address = [&](const InstanceAddress& address) {
       if (trace.addresses.size() < most_addresses &&
-          std::find(trace.addresses.begin(), trace.addresses.end(), address) ==
-              trace.addresses.end())
+          std::ranges::find(trace.addresses, address) == trace.addresses.end())
         trace.addresses.push_back(address);
     };
     for (InstanceAddress address : std::vector(trace.addresses)) {

@@ -119,8 +119,7 @@ class MoveFinder {
     for (std::size_t item = 0; item < before_.items().size(); ++item)
       if (before_.items()[item].is_object()) report(item, out);
     for (const ObjectMatching::Group& tie : outcome().ties()) refuse(tie, out.refused);
-    std::sort(out.refused.begin(), out.refused.end(),
-              [](const auto& a, const auto& b) { return a.from < b.from; });
+    std::ranges::sort(out.refused, [](const auto& a, const auto& b) { return a.from < b.from; });
     for (const auto& more : {outcome().skipped_files(), MoveOutcome::rejected_in(written_)})
       out.unknown.insert(out.unknown.end(), more.begin(), more.end());
     return out;

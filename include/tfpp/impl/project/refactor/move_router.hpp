@@ -110,7 +110,7 @@ class MoveRouter {
   }
 
   [[nodiscard]] bool is_open(const Route& route) const {
-    return std::all_of(route.begin(), route.end(), [&](const MoveStatement& move) {
+    return std::ranges::all_of(route, [&](const MoveStatement& move) {
       return !banned_.contains(move) && is_allowed(move);
     });
   }
@@ -222,7 +222,7 @@ class MoveRouter {
         for (const InstanceAddress& end : ends) {
           for (const InstanceAddress& start : starts) {
             Route route = route_between(start, end, rest, is_whole);
-            if (!route.empty() && std::find(routes.begin(), routes.end(), route) == routes.end())
+            if (!route.empty() && std::ranges::find(routes, route) == routes.end())
               routes.push_back(std::move(route));
           }
         }

@@ -117,7 +117,7 @@ class AddressGroups {
     std::vector<Candidate> out;
     for (auto& [entry, one] : by_entry)
       if (one.group.members.size() > 1) out.push_back(std::move(one));
-    std::stable_sort(out.begin(), out.end(), [](const Candidate& a, const Candidate& b) {
+    std::ranges::stable_sort(out, [](const Candidate& a, const Candidate& b) {
       if (a.group.members.size() != b.group.members.size())
         return a.group.members.size() > b.group.members.size();
       return a.width != b.width ? a.width < b.width : a.core.size() > b.core.size();

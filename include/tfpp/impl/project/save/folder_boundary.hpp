@@ -34,7 +34,7 @@ class FolderBoundary {
     const fs::file_status status = fs::symlink_status(place, ignored);
     if (fs::exists(status) && !fs::is_regular_file(status)) {
       place = real_path(place);
-      if (std::mismatch(top_.begin(), top_.end(), place.begin(), place.end()).first != top_.end()) {
+      if (std::ranges::mismatch(top_, place).in1 != top_.end()) {
         reject(joined({path, " is a link to ", PathText(place),
                        ", which is outside the directory; remove the link"}));
       }

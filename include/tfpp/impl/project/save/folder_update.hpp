@@ -47,7 +47,7 @@ class FolderUpdate {
     for (const auto& [path, content] : files_) compare(path, &content);
     for (const auto& [path, fingerprints] : manifest_.files)
       if (!files_.contains(path)) compare(path, nullptr);
-    std::sort(report_.edited.begin(), report_.edited.end());
+    std::ranges::sort(report_.edited);
     report_.diff = diff_.text([&]() -> FileDifferences& { return differences(); });
     const bool lacks_manifest = !saved.has_manifest() && !files_.empty();
     if (!with_diff || !(manifest_.is_pending || lacks_manifest) || report_.has_changes()) return;
@@ -126,7 +126,7 @@ class FolderUpdate {
       if (!files_.contains(path)) remove_empty_directories(path);
     for (const auto& [path, content] : files_) {
       // Where case is ignored, removing `A.tf` also removes an unchanged `a.tf`.
-      if (std::binary_search(report_.written.begin(), report_.written.end(), path) ||
+      if (std::ranges::binary_search(report_.written, path) ||
           system::type_of(prefix_ + path) == system::FileType::missing)
         write_project_file(prefix_ + path, content);
     }

@@ -161,7 +161,7 @@ struct Manifest {
   [[nodiscard]] bool accepts(std::string_view path, const std::string& fingerprint) const {
     const auto file = files.find(path);
     return file != files.end() &&
-           std::find(file->second.begin(), file->second.end(), fingerprint) != file->second.end();
+           std::ranges::find(file->second, fingerprint) != file->second.end();
   }
 
   /// Returns what stands among the fingerprints of a file whose layout is kept, such as

@@ -63,7 +63,7 @@ inline void require_merged_manifest(const std::shared_ptr<FolderReader>& reader,
 /// The steps of a merge cannot name a file with moves that only their save creates.
 inline void warn_of_unstaged_moves(SaveReport& report, const SavedFolder& saved) {
   for (const std::string& path : report.written) {
-    if ((path.ends_with(moved_file) || path.ends_with(moved_scopes_file)) && !saved.text(path) &&
+    if ((is_moved_file(path) || path.ends_with(moved_scopes_file)) && !saved.text(path) &&
         saved.has_foreign_files())
       report.warnings.push_back(joined({path, " is new; to commit it with a merge, run git add -- ",
                                         command_path(saved.reader(), path)}));

@@ -47,7 +47,7 @@ inline void chain_rivals(const Inventory& after, std::vector<RecordedMove>& move
     for (const std::size_t i : chosen) later.insert(moves[i].key());
   }
   // Recorded moves are in the order in which they apply.
-  std::stable_sort(moves.begin(), moves.end(), [&](const RecordedMove& a, const RecordedMove& b) {
+  std::ranges::stable_sort(moves, [&](const RecordedMove& a, const RecordedMove& b) {
     return !later.contains(a.key()) && later.contains(b.key());
   });
 }

@@ -108,8 +108,7 @@ class MoveRecorder {
   void report_edited_files() {
     FileContents found = saved_.files();
     for (const auto& [path, fingerprints] : manifest_.files) {
-      if (!FileName(path).is_configuration() || path.ends_with(moved_file) ||
-          manifest_.is_pending ||
+      if (!FileName(path).is_configuration() || is_moved_file(path) || manifest_.is_pending ||
           (found.contains(path) && manifest_.restore_generated(path, found[path].text)))
         continue;
       losses_[folder_of(path)].push_back(

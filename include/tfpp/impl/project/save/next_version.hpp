@@ -254,7 +254,7 @@ inline SaveReport report_of(const FolderUpdate& update, const SaveFindings& find
                             const SavedFolder& saved, bool is_dry_run) {
   SaveReport report = update.report();
   report.unchanged.insert(report.unchanged.end(), saved.spared().begin(), saved.spared().end());
-  std::sort(report.unchanged.begin(), report.unchanged.end());
+  std::ranges::sort(report.unchanged);
   report.handed_back = saved.handed_back();
   report.moves = findings.by_root();
   report.warnings.insert(report.warnings.begin(), findings.warnings.begin(),

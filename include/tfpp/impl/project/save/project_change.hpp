@@ -114,13 +114,13 @@ class ProjectChange {
     for (const auto& [path, content] : own) {
       const auto same = other.find(path);
       if ((same != other.end() && same->second.text == content.text) ||
-          path.ends_with(source_map_suffix) || (path.ends_with(moved_file) && !next.contains(path)))
+          path.ends_with(source_map_suffix) || (is_moved_file(path) && !next.contains(path)))
         continue;
       const std::string folder = folder_of(path);
       if (!FileName(path).is_configuration() || !after_.roots().contains(folder) ||
           after_.files().is_called(folder)) {
         other_changes_.insert(path);
-      } else if (!path.ends_with(moved_file)) {
+      } else if (!is_moved_file(path)) {
         changed_roots_.insert(folder);
       }
     }

@@ -103,8 +103,8 @@ class SavedFolder {
   [[nodiscard]] std::vector<std::string> changed_but_missing() const {
     std::vector<std::string> out;
     for (const auto& [path, fingerprints] : committed_.files) {
-      if (FileName(path).is_configuration() && !path.ends_with(moved_file) &&
-          next_.contains(path) && !committed_text(path) && !is_written_again(path, next_))
+      if (FileName(path).is_configuration() && !is_moved_file(path) && next_.contains(path) &&
+          !committed_text(path) && !is_written_again(path, next_))
         out.push_back(path);
     }
     return out;
@@ -116,7 +116,7 @@ class SavedFolder {
       const auto same = earlier.find(file.first);
       return same == earlier.end() || same->second.text != file.second.text;
     }) || std::ranges::any_of(earlier, [&](const auto& file) {
-      return !next.contains(file.first) && !file.first.ends_with(moved_file);
+      return !next.contains(file.first) && !is_moved_file(file.first);
     });
   }
 
@@ -235,7 +235,7 @@ class SavedFolder {
     };
     const auto is_other = [&](const auto& entry) {
       const std::string& path = entry.first;
-      if (path.ends_with(moved_file) || path.ends_with(source_map_suffix)) return false;
+      if (is_moved_file(path) || path.ends_with(source_map_suffix)) return false;
       const auto wanted = next.find(path);
       if (is_mixed())
         return wanted != next.end() && !entry.second.empty() &&

@@ -35,7 +35,7 @@ inline std::vector<std::string> configuration_names(const FolderContent& folder,
   for (const auto& [name, document] : folder.documents)
     if (find_document(folder, name) != nullptr) consider(name);
   for (const auto& [name, file] : folder.files) consider(name);
-  std::sort(names.begin(), names.end(), [](const std::string& a, const std::string& b) {
+  std::ranges::sort(names, [](const std::string& a, const std::string& b) {
     return is_override_name(a) == is_override_name(b) ? a < b : is_override_name(b);
   });
   return names;

@@ -55,8 +55,7 @@ inline std::string command_name(const std::filesystem::path& program,
 /// Returns where extra flags belong in `arguments`. Terraform reads no flags after an operand.
 inline std::size_t end_of_flags(const std::vector<std::string>& arguments) {
   const auto is_any = [&](std::size_t at, std::initializer_list<std::string_view> words) {
-    return at < arguments.size() &&
-           std::find(words.begin(), words.end(), arguments[at]) != words.end();
+    return at < arguments.size() && std::ranges::find(words, arguments[at]) != words.end();
   };
   std::size_t at = 0;
   while (at < arguments.size() && arguments[at].starts_with('-')) ++at;

@@ -37,8 +37,8 @@ inline ProjectApplyOptions without_redirection(ProjectApplyOptions options) {
   for (RunOptions* run : {&options.init.run, &options.apply.run}) {
     for (const char* name :
          {"TF_WORKSPACE", "TF_DATA_DIR", "TF_CLI_ARGS", "TF_CLI_ARGS_init", "TF_CLI_ARGS_apply"}) {
-      if (std::none_of(run->environment.begin(), run->environment.end(),
-                       [&](const EnvironmentVariable& each) { return each.name == name; }))
+      if (std::ranges::none_of(run->environment,
+                               [&](const EnvironmentVariable& each) { return each.name == name; }))
         run->environment.push_back({name, std::nullopt});
     }
   }
@@ -118,7 +118,7 @@ TFPP_INLINE ProjectApplyResult apply_roots(const Project& project, const Terrafo
                                            const std::string& folder,
                                            const ProjectApplyOptions& options) {
   std::vector<std::string> order = project.in_order();
-  if (options.apply.destroy) std::reverse(order.begin(), order.end());
+  if (options.apply.destroy) std::ranges::reverse(order);
   const ProjectApplyOptions own = without_redirection(options);
   check_apply_setup(project, apply_setup(folder, own));
   std::map<std::string, Object> variables =

@@ -25,7 +25,7 @@ class AddressPattern {
     const std::u16string written = symbols_of(pattern);
     has_wildcards_ = has_wildcards(pattern);
     literal_size_ = static_cast<std::size_t>(
-        std::count_if(written.begin(), written.end(), [](char16_t c) { return c != any_text; }));
+        std::ranges::count_if(written, [](char16_t c) { return c != any_text; }));
     if (!has_wildcards_) exact_ = InstanceAddress::parse(unescaped(pattern));
     skip_modules();
     symbols_ = symbols_of(exact_ ? literally(exact_->text()) : completed());
@@ -40,7 +40,7 @@ class AddressPattern {
 
   static bool has_wildcards(std::string_view pattern) {
     const std::u16string symbols = symbols_of(pattern);
-    return std::any_of(symbols.begin(), symbols.end(), [](char16_t c) { return c >= any_text; });
+    return std::ranges::any_of(symbols, [](char16_t c) { return c >= any_text; });
   }
 
   [[nodiscard]] bool has_wildcards() const noexcept { return has_wildcards_; }
@@ -277,8 +277,8 @@ class AddressPattern {
       positions = after(std::move(positions), step.name);
       const Positions keyed = after(positions, step.key);
       positions.insert(positions.end(), keyed.begin(), keyed.end());
-      std::sort(positions.begin(), positions.end());
-      positions.erase(std::unique(positions.begin(), positions.end()), positions.end());
+      std::ranges::sort(positions);
+      positions.erase(std::ranges::unique(positions).begin(), positions.end());
       if (selects_contents_ && is_at_end(positions)) break;
     }
     return positions;

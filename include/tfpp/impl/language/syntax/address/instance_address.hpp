@@ -87,14 +87,7 @@ struct InstanceAddress {
     return out;
   }
 
-  friend bool operator==(const InstanceAddress&, const InstanceAddress&) = default;
-  // The vectors of libc++ 16 have no `<=>`.
-  friend std::strong_ordering operator<=>(const InstanceAddress& a, const InstanceAddress& b) {
-    for (std::size_t i = 0; i < a.steps.size() && i < b.steps.size(); ++i)
-      if (const std::strong_ordering order = a.steps[i] <=> b.steps[i]; std::is_neq(order))
-        return order;
-    return a.steps.size() <=> b.steps.size();
-  }
+  friend auto operator<=>(const InstanceAddress&, const InstanceAddress&) = default;
 
  private:
   static std::string name_of(const ObjectSteps& object, const AddressRoot* root) {

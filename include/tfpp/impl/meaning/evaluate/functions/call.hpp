@@ -111,17 +111,17 @@ inline CallResult unknown(EvaluatedType type = {}) {
 }
 
 inline bool are_known(const FunctionCall& call) {
-  return std::all_of(call.arguments.begin(), call.arguments.end(),
-                     [](const EvaluatedValue& one) { return one.is_known(); });
+  return std::ranges::all_of(call.arguments,
+                             [](const EvaluatedValue& one) { return one.is_known(); });
 }
 
 inline bool are_wholly_known(const FunctionCall& call) {
-  return std::all_of(call.arguments.begin(), call.arguments.end(),
-                     [](const EvaluatedValue& one) { return one.is_wholly_known(); });
+  return std::ranges::all_of(call.arguments,
+                             [](const EvaluatedValue& one) { return one.is_wholly_known(); });
 }
 
 inline bool have_marks(const FunctionCall& call) {
-  return std::any_of(call.arguments.begin(), call.arguments.end(), [](const EvaluatedValue& one) {
+  return std::ranges::any_of(call.arguments, [](const EvaluatedValue& one) {
     return deep_marks_of(one) != EvaluatedMarks::none;
   });
 }
@@ -140,8 +140,8 @@ struct Unified {
 
 inline Unified unify(const std::vector<EvaluatedValue>& values, std::vector<EvaluatedType> types,
                      EvaluationBudget& budget) {
-  const bool is_settled = std::all_of(
-      values.begin(), values.end(), [](const EvaluatedValue& one) { return one.has_known_type(); });
+  const bool is_settled =
+      std::ranges::all_of(values, [](const EvaluatedValue& one) { return one.has_known_type(); });
   const TypeRules rules(
       budget, is_settled ? TypeRules::Dynamic::is_null : TypeRules::Dynamic::may_be_anything);
   Unified out{rules.unify(types), false};

@@ -31,7 +31,7 @@ inline EvaluatedValue csv_row(const std::vector<std::string>& names,
 
 inline CallResult csvdecode(const FunctionCall& call) {
   const std::string& csv = call[0].as_string();
-  const auto commas = static_cast<std::size_t>(std::count(csv.begin(), csv.end(), ','));
+  const auto commas = static_cast<std::size_t>(std::ranges::count(csv, ','));
   if (!call.budget().spend(cost::of_text(csv) + cost::element * commas)) return {};
   CsvRecords records(csv);
   std::vector<std::string> names;

@@ -131,7 +131,7 @@ class YamlDecoder {
     const auto add = [&](const EvaluatedValue& one) { return merge_mapping(key, one, members); };
     if (!is_tuple(merged)) return add(merged);
     if (coding::is_target_from(call_, yaml_merge_lists_since))
-      return std::all_of(merged.elements().begin(), merged.elements().end(), add);
+      return std::ranges::all_of(merged.elements(), add);
     reject_newer(key, "<< takes one mapping; repeat the key for each");
     return false;
   }

@@ -4,6 +4,7 @@
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/decimal_digits.hpp>
 
+#include <bit>
 #include <compare>
 #include <cstddef>
 #include <cstdint>
@@ -25,7 +26,7 @@ struct BigNumber {
   /// Returns the number of bits in `words`.
   [[nodiscard]] int width() const noexcept {
     return words.empty() ? 0
-                         : 64 * static_cast<int>(words.size() - 1) + TFPP_BIT_WIDTH(words.back());
+                         : 64 * static_cast<int>(words.size() - 1) + std::bit_width(words.back());
   }
   /// Returns the bit of `words * 2^twos` that counts `2^place`.
   [[nodiscard]] bool bit(int place) const noexcept {

@@ -202,7 +202,10 @@ class BlockRenderer {
       if (message && !context_.variables.may_show(text.item.as_argument().value(), *message))
         message.reset();
     }
-    fail({"a ", block.type(), " fails", message ? ": " + *message : ""});
+    const std::string failure = joined({"a ", block.type(), " fails"});
+    fail_with(
+        message ? joined({failure, ": ", *message}) : failure,
+        to_diagnostic({rules::failed_condition, "Condition failed", message.value_or(failure)}));
   }
 
   /// Returns whether `assertion` is the last one of a check with a data source, and all others

@@ -154,7 +154,7 @@ class CallReducer {
     for (const TermPart& part : kept) seen.push_back(part.term.value.type());
     for (const TermPart& part : arguments_) {
       const EvaluatedType& type = part.term.value.type();
-      if (std::find(seen.begin(), seen.end(), type) != seen.end()) continue;
+      if (std::ranges::find(seen, type) != seen.end()) continue;
       seen.push_back(type);
       term = unified_with(term, type);
     }
@@ -262,7 +262,7 @@ class CallReducer {
     }
     if (kept.empty() || (kept.size() == arguments_.size() && !call_.node().expands())) return call_;
     // The call passes the type of one argument on to the others.
-    const auto unknown = std::find_if(kept.begin(), kept.end(), [](const TermPart& part) {
+    const auto unknown = std::ranges::find_if(kept, [](const TermPart& part) {
       return !part.term.value.has_known_type() && !has_only_strings(part.term);
     });
     Term& converted = unknown == kept.end() ? kept.front().term : unknown->term;

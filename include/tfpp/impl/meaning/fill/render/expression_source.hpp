@@ -79,8 +79,8 @@ class ExpressionSource {
   /// Returns the index of the first token that does not start before `offset`.
   [[nodiscard]] std::size_t token_at(std::size_t offset) const {
     if (tokens_.empty()) read_tokens();
-    const Token* const found = std::partition_point(
-        tokens_.begin(), tokens_.end(), [&](const Token& token) { return token.begin < offset; });
+    const Token* const found = std::ranges::partition_point(
+        tokens_, [&](const Token& token) { return token.begin < offset; });
     return static_cast<std::size_t>(found - tokens_.begin());
   }
 

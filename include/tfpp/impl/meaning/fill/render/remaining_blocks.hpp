@@ -82,7 +82,8 @@ class RemainingBlocks {
       return false;
     const BlockRef block = items_[next].model.as_block();
     const bool is_header = comment.attachment() == Attachment::block;
-    const bool ends_file = block && items_[next].file != file && !is_header && !is_ruled(comment);
+    const bool ends_file =
+        block && items_[next].file != file && !is_header && !starts_with_rule(comment);
     return !ends_file && are_dropped_from(next, is_header);
   }
 

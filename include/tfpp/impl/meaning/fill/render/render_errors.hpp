@@ -46,7 +46,9 @@ class RenderErrors {
     } catch (const Error& error) {
       std::string place = place_text(variables_.document(), block_, current_);
       if (!place.empty()) place += ": ";
-      fail({place, "cannot render ", address, ": ", error.what()});
+      Diagnostic problem = diagnostics_of(error)[0];
+      problem.address = address;
+      fail_with(joined({place, "cannot render ", address, ": ", error.what()}), problem);
     }
   }
 

@@ -24,11 +24,10 @@ class TemplateInputs {
   TemplateInputs(const Document& model, const ValueReader& values)
       : model_(model), variables_(model) {
     add_values(values);
-    reject_ambiguous_references();
+    variables_.problems().attempt([&] { reject_ambiguous_references(); });
     // A validation writes nothing, so it may use the linked libraries.
-    for (const FilledVariable* const variable : variables_.all())
-      for (const BlockView& validation : variable->declaration.blocks("validation"))
-        validate(*variable, validation);
+    variables_.validate_all(
+        [&](const BlockView& validation) { return move_to_kept_variable(validation); });
     variables_.forget_locals();
   }
 
@@ -97,16 +96,22 @@ class TemplateInputs {
   void keep_local(const ObjectMember& member) {
     const std::string address(member.name);
     const std::string_view name = member.name.substr(member.name.find('.') + 1);
+    const auto reject = [&](std::initializer_list<std::string_view> message) {
+      fail_with(
+          joined(message),
+          about_value({rules::undeclared_variable_value, "there is no such variable"}, address));
+    };
     if (!is_declared(address)) {
       SimilarNames similar(name);
       for (const ArgumentView& local : model_.locals()) similar.consider(local.name);
-      fail({"cannot keep ", address, ": the template has no such local value; ",
-            similar.best().empty() ? "remove it from the values"
-                                   : joined({"did you mean \"local.", similar.best(), "\"?"})});
+      reject({"cannot keep ", address, ": the template has no such local value; ",
+              similar.best().empty() ? "remove it from the values"
+                                     : joined({"did you mean \"local.", similar.best(), "\"?"})});
     }
     if (!is_expression(member.value, address))
-      fail({"cannot set ", address, ": a local value takes no value from the caller; pass local(\"",
-            name, "\") to keep it, or make it a variable"});
+      reject({"cannot set ", address,
+              ": a local value takes no value from the caller; pass local(\"", name,
+              "\") to keep it, or make it a variable"});
     explicitly_kept_.insert(address);
   }
 
@@ -114,14 +119,16 @@ class TemplateInputs {
     const HiddenLibraries hidden;
     for (const ObjectMember& member : values.members()) {
       if (member.name.starts_with("local.")) {
-        keep_local(member);
+        variables_.problems().attempt([&] { keep_local(member); });
       } else if (is_expression(member.value, joined({"var.", member.name}))) {
-        explicitly_kept_.insert(address_of(variables_.declaration(member.name)));
+        variables_.problems().attempt(
+            [&] { explicitly_kept_.insert(address_of(variables_.declaration(member.name))); });
       } else {
         variables_.add(member);
       }
     }
     std::string missing;
+    Diagnostics unset;
     for (const BlockView& variable : model_.variables()) {
       const bool stays = marks_of(variable) != EvaluatedMarks::none ||
                          explicitly_kept_.contains(address_of(variable));
@@ -130,21 +137,25 @@ class TemplateInputs {
         variables_.add_default(variable);
       } else {
         missing += joined({missing.empty() ? "" : ", ", address_of(variable)});
+        unset.add(
+            about_value({rules::invalid_variable_value, "a value is required"}, variable.label(0)));
       }
     }
     if (missing.empty()) return;
-    fail({"cannot render the template: there is no value and no default for ", missing,
-          "; pass a value, nullptr for null, or var(\"NAME\") to keep the variable"});
+    variables_.problems().attempt([&] {
+      fail_with(
+          joined({"cannot render the template: there is no value and no default for ", missing,
+                  "; pass a value, nullptr for null, or var(\"NAME\") to keep the variable"}),
+          unset);
+    });
   }
 
-  void validate(const FilledVariable& variable, const BlockView& validation) {
-    const bool has_passed = variables_.passes(variable, validation);
-    // The renderer drops one that has passed, so that the linked libraries change no byte.
-    if (const std::optional<std::string> kept_variable = only_kept_variable_in(validation)) {
-      moved_validations_[*kept_variable].push_back(node_of(validation));
-    } else if (!has_passed) {
-      variables_.reject_undecided(variable, validation);
-    }
+  /// Moves a validation to the kept variable that it reads, if there is one. The renderer drops one
+  /// that has passed, so that the linked libraries change no byte.
+  bool move_to_kept_variable(const BlockView& validation) {
+    const std::optional<std::string> kept_variable = only_kept_variable_in(validation);
+    if (kept_variable) moved_validations_[*kept_variable].push_back(node_of(validation));
+    return kept_variable.has_value();
   }
 
   /// Returns the variable that is kept, if a validation reads nothing else but known values. With
