@@ -19,6 +19,6 @@ if [[ ! -f $prefix/clang.cfg ]]; then
   else
     flags=(--sysroot="$sysroot" --gcc-install-dir="$gcc" "-L$prefix/$target/lib")
   fi
-  printf '%s\n' --target=$target "${flags[@]}" -fuse-ld=lld -static >"$prefix/clang.cfg"
+  printf '%s\n' --target="$target" "${flags[@]}" -fuse-ld=lld -static >"$prefix/clang.cfg"
 fi
 echo "$prefix/clang.cfg"

@@ -52,8 +52,8 @@ concept PrintedResult = own_types::OwnType<T> && !PartOfConfiguration<T> &&
 }  // namespace detail
 }  // namespace tfpp
 
-// NOLINTNEXTLINE(bugprone-std-namespace-modification): the constraint admits only tfpp's types.
 template <tfpp::detail::PartOfConfiguration T, class Char>
+// NOLINTNEXTLINE(bugprone-std-namespace-modification): the constraint admits only tfpp's types.
 struct std::formatter<T, Char> {
   constexpr auto parse(auto& context) { return context.begin(); }
   auto format(const T& /*part*/, auto& context) const -> decltype(context.out()) {

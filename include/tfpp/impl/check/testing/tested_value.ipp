@@ -100,8 +100,7 @@ TFPP_INLINE TestedValue TestedValue::unknown(std::string found) const {
 }
 
 TFPP_INLINE bool TestedValue::is_marked(std::vector<ValueRef> PlanMarks::* list) const {
-  return marks_ != nullptr &&
-         std::binary_search((marks_->*list).begin(), (marks_->*list).end(), value_);
+  return marks_ != nullptr && std::ranges::binary_search(marks_->*list, value_);
 }
 
 TFPP_INLINE void TestedValue::hold(ValueRef value, grammar::Reading reading) {

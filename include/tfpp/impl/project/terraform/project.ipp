@@ -23,9 +23,8 @@ namespace tfpp::detail {
 
 /// Returns the value that a command gets for an environment variable, or an empty string.
 inline std::string variable_in(const RunOptions& options, std::string_view name) {
-  const auto own = std::find_if(options.environment.rbegin(), options.environment.rend(),
-                                [&](const EnvironmentVariable& each) { return each.name == name; });
-  if (own != options.environment.rend()) return own->value.value_or("");
+  const auto own = std::ranges::find_last(options.environment, name, &EnvironmentVariable::name);
+  if (!own.empty()) return own.front().value.value_or("");
   // NOLINTNEXTLINE(concurrency-mt-unsafe)
   const char* const inherited = std::getenv(std::string(name).c_str());
   return options.inherit_environment && inherited != nullptr ? inherited : "";
