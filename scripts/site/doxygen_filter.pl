@@ -10,8 +10,8 @@ $_ = <>;
 s{\A((?:(?!namespace ).*\n)*?)\n((?:///.*\n)+)(?=\n|namespace )}{$1/// \@file\n$2};
 # In prose, "Terraform" is the program. The % keeps Doxygen from linking it to the class.
 s{^( *///<? (?! {4}).*)}{$1 =~ s/(?:`[^`]*`|"[^"]*")(*SKIP)(*FAIL)|(?<=[ (])(?=Terraform\b(?!::))/%/gr}mge;
-# With the qualifier & of a setter, Doxygen does not match a definition to its declaration.
-s{\) &(?=\s+(?:TFPP_LIFETIMEBOUND|\{)|;)}{)}g;
+# The object of a setter is not among the arguments of a call.
+s{this Self&& me(?:, ?)?}{}g;
 # Users call the members that public classes inherit from these bases, so they leave `detail`.
 s{^namespace tfpp::detail \{}{namespace tfpp \{ namespace detail \{}mg;
 s{^\}(?=  // namespace tfpp::detail$)}{\}\}}mg;

@@ -25,6 +25,8 @@ using HandedOut = std::conditional_t<
 
 /// What has been loaded, and the diagnostics from loading it. It is the base of `Loaded`,
 /// `LoadedDirectory` and `LoadedSchemas`. After an error, `value()`, `*` and `->` throw.
+///
+///     if (const auto loaded = load_file("main.tf"); !loaded) std::cerr << loaded.diagnostics();
 template <class T>
 class LoadResult {
  public:

@@ -52,6 +52,7 @@ concept PrintedResult = own_types::OwnType<T> && !PartOfConfiguration<T> &&
 }  // namespace detail
 }  // namespace tfpp
 
+/// @cond
 template <tfpp::detail::PartOfConfiguration T, class Char>
 // NOLINTNEXTLINE(bugprone-std-namespace-modification): the constraint admits only tfpp's types.
 struct std::formatter<T, Char> {
@@ -63,3 +64,4 @@ struct std::formatter<T, Char> {
     return context.out();
   }
 };
+/// @endcond

@@ -39,7 +39,7 @@
 #define TFPP_AT_START(name) [[gnu::constructor(101)]] static void name()
 /// The signature of the enclosing function, with its template arguments.
 #define TFPP_SIGNATURE __PRETTY_FUNCTION__
-/// Names a function of <cmath>, which is slow to compile.
+/// Names a function of `<cmath>`, which is slow to compile.
 #define TFPP_MATH(name) __builtin_##name
 /// Tests a type without instantiating `std::is_same_v` or its like.
 #define TFPP_IS(trait, ...) __is_##trait(__VA_ARGS__)
