@@ -90,7 +90,7 @@ void f() { Document().add(Body()); }
 // expect-first-error: expected a block, such as a Resource, or a range of blocks
 void f() { Document().add(Document(), std::vector<std::string>()); }
 #elif defined(CASE_no_block_in_a_document)
-// expect-error: expected add.blocks
+// expect-error: expected add.parts
 void f() { Document().add(); }
 #elif defined(CASE_body_by_value)
 // expect-error: take the body by reference: ...Body& body.

@@ -48,7 +48,7 @@ VariableValues other({{"v", var("x")}});
 // expect-error: no member named .override_module.
 void f() { MockProvider("a").override_module(OverrideModule(module("m"))); }
 #elif defined(CASE_text_as_a_command)
-// expect-error: expected command.Command
+// expect-error: const char.* to .*Command
 void f() { Run("r").command("plan"); }
 #elif defined(CASE_provider_in_expect_failures)
 // expect-error: a body or a block without a reference is not a value

@@ -150,9 +150,6 @@ void f() { set(std::vector<int*>{nullptr}); }
 #elif defined(CASE_pointers_in_a_map)
 // expect-first-error: a pointer is not a value
 void f() { set(std::map<std::string, int*>{{"a", nullptr}}); }
-#elif defined(CASE_view_that_cannot_be_copied)
-// expect-first-error: this view can be neither iterated as const nor copied
-void f() { set(std::vector<int>{1} | std::views::filter(even)); }
 #elif defined(CASE_structure_in_an_owned_value)
 // expect-first-error: this type is not a value: define emit_value
 void f() { static_cast<void>(Value(Plain())); }

@@ -20,7 +20,8 @@ std::string lines_of(const Document& doc, std::size_t first) {
 }
 
 struct Probe {
-  [[nodiscard]] unsigned line(std::source_location where = std::source_location::current()) const {
+  [[nodiscard]] unsigned line(this Probe /*me*/,
+                              std::source_location where = std::source_location::current()) {
     return where.line();
   }
 };
@@ -47,7 +48,7 @@ BOOST_AUTO_TEST_CASE(names_the_line_within_a_chain_of_calls) {
   const auto web = Resource("shapes_server", "web")  //
                        .set("name", "web")
                        .set("sise", 1);
-  // Clang 16 gives every call in a chain the location at which the chain starts.
+  // Clang gives a call with an explicit object the location at which the chain starts.
   const bool is_exact = Probe()  //
                             .line() == __LINE__;
   BOOST_TEST(lines_of(Document().add(web), first) == (is_exact ? "3 " : "1 "));
