@@ -9,7 +9,6 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <ranges>
 #include <string>
 #include <tuple>
 #include <utility>
@@ -23,7 +22,6 @@ enum Old { old_red };
 struct Plain {
   int a = 0;
 };
-bool even(int i) { return i % 2 == 0; }
 void set(const ValueView& value) { static_cast<void>(Resource("a", "b").set("c", value)); }
 const Provider aws("aws");
 
