@@ -98,6 +98,7 @@ BOOST_AUTO_TEST_CASE(a_range_of_strings_is_a_list_or_labels) {
   FOR_ANY_RANGE(names, to_native(var("v") == all));
   FOR_ANY_RANGE(names, to_native(for_list(all, [](const Expr& one) { return one; })));
   FOR_ANY_RANGE(names, to_json(VariableValues().set("k", all)));
+  FOR_ANY_RANGE(names, to_json(VariableValues().set_in("k", all)));
   FOR_ANY_RANGE(names, to_json(VariableValues{{"k", {{"j", 1}}}}.set_in("k.inner", all)));
   const Document model = Document().add(Variable("v"), Output("o").value(var("v")));
   FOR_ANY_RANGE(names, to_json(render_template(model, {{"v", all}})));

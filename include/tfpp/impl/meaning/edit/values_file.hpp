@@ -38,9 +38,14 @@ class ValuesFile : public Document {
   ///     values.set_in("envs.prod.size", 3);  // "envs": {"prod": {"size": 3}}
   template <class Self>
   Self set_in(this Self&& me, std::string_view path, const LiteralView& value) {
-    const auto name = value.is_absent() ? set_inside(changed(me), path, std::nullopt)
-                                        : set_inside(changed(me), path, Literal(value));
-    if (name) me.set(*name, value);
+    BodyStore& values = changed(me);
+    if (value.is_absent()) {
+      if (const auto name = set_inside(values, path, std::nullopt)) values.erase(Name(*name));
+      return me;
+    }
+    // The value may be a range that can be read only once.
+    const Literal stored(value);
+    if (const auto name = set_inside(values, path, stored)) values.set(Name(*name), stored);
     return me;
   }
   /// Sets each of the `members` of a map, a struct or a JSON object, or none if it throws.
