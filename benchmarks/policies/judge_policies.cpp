@@ -32,8 +32,8 @@ constexpr std::pair<std::string_view, Verdict (*)(const Stack&)> all_guards[] = 
 
 void print(const Verdict& verdict, std::string_view root, std::string_view subject) {
   const char* const otherwise = verdict.undecided() ? "cannot tell" : "fails";
-  std::cout << (verdict ? "passes" : otherwise) << '\t' << root << '\t' << subject << '\n';
-  if (!verdict) std::cerr << "== " << root << ": " << subject << '\n' << verdict << '\n';
+  std::cout << (verdict.passed() ? "passes" : otherwise) << '\t' << root << '\t' << subject << '\n';
+  if (!verdict.passed()) std::cerr << "== " << root << ": " << subject << '\n' << verdict << '\n';
 }
 
 void judge(const std::string& root, const Schemas& schemas, const Deployment& deployment) {

@@ -51,8 +51,6 @@ std::vector<BlockView> all_blocks_of(const Document& document);
 
 std::vector<BlockView> blocks_of_type(const Document& document, std::string_view type);
 
-std::vector<BlockView> provider_blocks_of(const Document& document, std::string_view name);
-
 std::vector<ArgumentView> local_values_of(const Document& document);
 
 ValueReader local_value_of(const Document& document, std::string_view name);
@@ -86,9 +84,12 @@ std::vector<BlockView> Document::blocks(std::string_view type) const {
 }
 
 /// Returns the managed resources whose type and name match the patterns. `*` matches any sequence
-/// of bytes, and `?` matches one byte.
+/// of bytes, and `?` matches one byte. Here and below, a pattern may also be written as an address.
 ///
 ///     doc.resources("aws_*", "web?");  // aws_instance.web1, aws_eip.web2
+///     doc.resources("aws_*.web?");     // the same
+///
+/// @throws Error if the pattern can match no such block, as `module.vpc.aws_subnet.a` cannot.
 template <detail::Included>
 std::vector<BlockView> Document::resources(std::string_view type, std::string_view name) const {
   return detail::blocks_of(*this, grammar::resource_block, type, name);
@@ -131,7 +132,7 @@ std::vector<BlockView> Document::modules(std::string_view name) const {
 ///     doc.providers("aws");  // provider.aws, provider.aws.west
 template <detail::Included>
 std::vector<BlockView> Document::providers(std::string_view name) const {
-  return detail::provider_blocks_of(*this, name);
+  return detail::blocks_of(*this, grammar::provider_block, name);
 }
 
 /// Returns the local values of all `locals` blocks.
@@ -142,7 +143,9 @@ std::vector<ArgumentView> Document::locals() const {
 
 /// Returns a local value, or an absent reader. Takes time linear in the size of its block.
 ///
-///     doc.local("size").as_int();  // 3
+///     doc.local("size").as_int();  // 3, as for "local.size"
+///
+/// @throws Error if `name` is a path into a local value, such as `tags.Name`.
 template <detail::Included>
 ValueReader Document::local(std::string_view name) const {
   return detail::local_value_of(*this, name);

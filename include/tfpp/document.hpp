@@ -341,7 +341,12 @@ struct DocumentAccess {
   static Source& source(Document& document) { return document.checked().source_; }
   static const Source& source(const Document& document) { return document.checked().source_; }
   static const std::string& loss(const Document& document) {
-    return document.checked().source_.loss;
+    static const std::string moved =
+        "it has been moved from, as by std::move(document).add(...); use the result of that call, "
+        "or assign to the document before you use it again";
+    // Only the move of a document moves its header.
+    return document.checked().header_.row() == grammar::moved_from_row ? moved
+                                                                       : document.source_.loss;
   }
   /// Call this when `document` takes in the content of `other`.
   static void inherit_loss(Document& document, const Document& other) {

@@ -119,9 +119,10 @@ Self Document::edit(this Self&& me, std::string_view address, F&& edit) {
 ///   class derived from one. A generated class selects its type, which `pattern` still starts
 ///   with. A generated module class selects the calls of its source, or the one that `pattern`
 ///   names.
-/// @param pattern the labels, separated by dots: `aws_*`, `aws_instance.web_?`. `*` matches any
-///   string and `?` one byte. Omitted labels match anything.
-/// @throws Error as `edit` does. The document is then unchanged.
+/// @param pattern an address, with or without its prefix: `aws_instance.web_?`, `module.vpc` or
+///   `vpc`. `*` matches any string and `?` one byte. Omitted labels match anything, as in `aws_*`.
+/// @throws Error as `edit` does, or if `pattern` can match no such block. The document is then
+///   unchanged.
 template <class B, class F, detail::Included>
 std::size_t Document::for_each(std::string_view pattern, F&& edit) {
   return detail::TypedEdit<B, F>{edit}.for_each(*this, pattern);
@@ -162,17 +163,19 @@ std::size_t Document::erase_if(Condition&& condition) {
 ///
 /// This covers expressions, templates, object keys, raw strings, meta-arguments such as
 /// `depends_on` and `provider`, and `moved`, `import` and `removed` blocks. Only the name itself is
-/// replaced. A `for` variable or `dynamic` iterator with the same name is left alone. Other
-/// documents, such as the module's callers and tests, are not updated. Takes linear time.
+/// replaced. A `for` variable or `dynamic` iterator with the same name is left alone. Takes
+/// linear time.
 ///
-/// In a test or mock file, `from` may also be a resource, data source, module call or local value
-/// of the module under test. Any references to it are then renamed, except in runs of other
-/// modules.
+/// Other documents are not updated, so make the same call on each file that refers to `from`. Only
+/// the file that declares it gets the `moved` block. In a test or mock file, `from` may be a
+/// resource, data source, module call or local value of the module under test. Runs of other
+/// modules are left alone.
 ///
 /// @param options whether to record the change in a `moved` block; a resource or a module call
 ///   requires `.moved`
-/// @throws Error if `from` does not exist or is a default provider configuration, if `to` is taken
-///   or invalid, or if the addresses differ in more than the last name.
+/// @throws Error if the document neither declares `from` nor refers to it, if that is a default
+///   provider configuration, if `to` is taken or invalid, or if the addresses differ in more than
+///   the last name.
 template <class Self, detail::Included>
 Self Document::rename(this Self&& me, std::string_view from, std::string_view to,
                       const RenameOptions& options) {

@@ -17,13 +17,13 @@
 
 /// Stream output with `<<`, for logging and for test frameworks that print their operands.
 ///
-///     std::cerr << var("a") + 1 << '\n';  // Prints var.a + 1
+///     std::cerr << var("a") + 1 << '\n';  // Prints ${var.a + 1}
 ///     BOOST_TEST(doc == expected);        // Prints both as JSON if they differ.
 ///
-/// Expressions, values and types are printed in native syntax. Documents and blocks are printed as
-/// JSON, even with a mistake that `to_json` would throw for, so write files with `save`. To keep an
-/// expression from becoming a plain string by accident, `std::ostringstream() << e` does not
-/// compile.
+/// A value with an expression is printed as a template, so that writing finds its references if
+/// that text ends up in a string. Other values and types are printed in native syntax, and
+/// documents and blocks as JSON. If `to_json` would throw for a mistake in a document, its message
+/// comes first.
 ///
 /// The results of loading, comparing, checking and running Terraform can be printed without this
 /// header.
@@ -31,11 +31,15 @@ namespace tfpp {
 
 namespace detail {
 
+/// Returns the text that `<<` prints.
+std::string printed_text(const ValueView& value);
+std::string printed_text(const Document& document);
+
 template <std::derived_from<Expr> T>
 struct Printing<T> {
   template <class Stream>
   static void print(Stream& stream, const Expr& e) {
-    stream << to_native(e);
+    write_text(stream, printed_text(ValueView(e)));
   }
 };
 
@@ -43,7 +47,7 @@ template <std::derived_from<StoredValue> T>
 struct Printing<T> {
   template <class Stream>
   static void print(Stream& stream, const StoredValue& value) {
-    stream << to_native(value);
+    write_text(stream, printed_text(ValueView(value)));
   }
 };
 
@@ -59,7 +63,7 @@ template <std::derived_from<Document> T>
 struct Printing<T> {
   template <class Stream>
   static void print(Stream& stream, const Document& document) {
-    write_text(stream, json_to_print(document));
+    write_text(stream, printed_text(document));
   }
 };
 

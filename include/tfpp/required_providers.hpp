@@ -9,16 +9,16 @@
 
 #include <initializer_list>
 #include <source_location>
-#include <string_view>
+#include <string>
 
 /// Completes a document's `required_providers`. Not part of <tfpp/tfpp.hpp>.
 namespace tfpp {
 
 /// The source address and version constraint that belong to a provider's local name.
 struct KnownProvider {
-  std::string_view local_name{};
-  std::string_view source{};
-  std::string_view version{};
+  std::string local_name{};
+  std::string source{};
+  std::string version{};
 };
 
 /// Refers to a `Document`, a `Root`, a `LocalModule` or a `Project` that a function changes. Use it

@@ -26,6 +26,7 @@
 #include <tfpp/impl/meaning/structs/reading.hpp>
 #include <tfpp/variable_values.hpp>
 
+#include <concepts>
 #include <source_location>
 #include <string>
 #include <string_view>
@@ -38,11 +39,12 @@ namespace detail {
 struct StructsHeader {};
 }  // namespace detail
 
-/// Writes a struct as an object. Members that are empty optionals are omitted.
+/// Writes the struct `object` to `sink`. An empty optional is omitted, or is null if its member has
+/// an initial value.
 ///
 ///     Value(Service{.name = "api"})  // {"name": "api", "port": 80, "tier": "web"}
-template <detail::PlainStruct T>
-void emit_value(ValueSink& sink, const T& object) {
+template <std::same_as<ValueSink> Sink, detail::PlainStruct T>
+void emit_value(Sink& sink, const T& object) {
   detail::own_json::reject_writer<T>();
   using Members = detail::MembersOf<T>;
   detail::emit_struct(sink, Members(object).all(), Members::is_set_initially);
@@ -62,9 +64,9 @@ template <class E>
 
 /// Writes the enumerator `value` to `sink` as its name: `Value(Tier::web)` is `"web"`.
 /// @throws Error if the value has no name, as `enum_name` does.
-template <class E>
+template <std::same_as<ValueSink> Sink, class E>
   requires std::is_enum_v<E>
-void emit_value(ValueSink& sink, const E& value) {
+void emit_value(Sink& sink, const E& value) {
   detail::own_json::reject_writer<E>();
   sink.text(detail::enumerators<E>().name_of(detail::number_of(value)), false);
 }

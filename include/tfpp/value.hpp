@@ -16,6 +16,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <initializer_list>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -125,6 +126,15 @@ class StoredValue : public Printable {
 
 inline ValueRef node_of(const StoredValue& value) { return Access::node(value); }
 
+/// An optional, whose emptiness a stored value cannot record. A result throws instead.
+template <class T>
+concept MayBeEmpty =
+    std::same_as<T, std::nullopt_t> || (OptionalLike<T> && !ResultLike<T> && !EmitsValue<T>);
+
+/// A range of `Element`. It converts only explicitly, or `ports{other}` would nest the range.
+template <class T, class Element>
+concept RangeOf = Range<T> && std::same_as<ElementOf<T>, Element>;
+
 }  // namespace detail
 
 /// Owns any value that an argument can have: null, a bool, a number, a string, an expression, a
@@ -133,14 +143,17 @@ inline ValueRef node_of(const StoredValue& value) { return Access::node(value); 
 ///     Value{{"a", 1}, {"b", List{true, nullptr}}}  // {"a": 1, "b": [true, null]}
 ///
 /// Braces create objects, whose members keep their order, except that `Value b{a}` copies the
-/// `Value` `a`. A copy takes one allocation.
+/// `Value` `a`. A copy takes one allocation. An optional does not convert to a `Value`, so take a
+/// `std::optional<Value>`. Nor does a `std::vector<Value>` convert implicitly; write
+/// `List(values)`.
 ///
 /// @throws Error if constructed from invalid UTF-8, duplicate keys, NaN or infinity.
 class Value : public detail::StoredValue {
  public:
   template <class T>
-    requires(!std::derived_from<T, Value>)
-  Value(const T& value) {  // NOLINT(google-explicit-constructor)
+    requires(!std::derived_from<T, Value> && !detail::MayBeEmpty<T>)
+  explicit(detail::RangeOf<T, Value>)
+      Value(const T& value) {  // NOLINT(google-explicit-constructor)
     encode(value);
   }
   Value(std::initializer_list<MemberView> members) { encode(members); }
@@ -150,6 +163,10 @@ class Value : public detail::StoredValue {
     detail::reject_braces<T>();
   }
   /// @cond
+  TFPP_MISTAKE_FOR(
+      detail::MayBeEmpty,
+      "an empty optional would become null; take a std::optional<Value>, or pass *optional",
+      Value(const T&));
   // Explicit, so that `= {.name = x}` is an error; see designators.hpp.
   explicit Value(const char* value) { encode(value); }
   explicit Value(bool value) { encode(value); }
@@ -212,8 +229,9 @@ template <std::derived_from<Expr> E>
 class Literal : public detail::StoredValue {
  public:
   template <class T>
-    requires(!std::derived_from<T, Literal>)
-  Literal(const T& value) {  // NOLINT(google-explicit-constructor)
+    requires(!std::derived_from<T, Literal> && !detail::MayBeEmpty<T>)
+  explicit(detail::RangeOf<T, Literal>)
+      Literal(const T& value) {  // NOLINT(google-explicit-constructor)
     encode(value);
   }
   Literal(std::initializer_list<LiteralMember> members) { encode(members); }
@@ -223,6 +241,10 @@ class Literal : public detail::StoredValue {
     detail::reject_braces<T>();
   }
   /// @cond
+  TFPP_MISTAKE_FOR(
+      detail::MayBeEmpty,
+      "an empty optional would become null; take a std::optional<Literal>, or pass *optional",
+      Literal(const T&));
   // Explicit, so that `= {.name = x}` is an error; see designators.hpp.
   explicit Literal(const char* value) { encode(value); }
   explicit Literal(bool value) { encode(value); }

@@ -28,7 +28,8 @@ class VariableValues : public detail::ValuesFile<FileKind::variables> {
   ///     VariableValues::from(Config{.env = "prod"})  // {"env": "prod"}
   ///
   /// An empty optional is omitted, unless its member has a default. It is then `null`.
-  /// @throws Error if `members` is not an object, or if a name is not an identifier.
+  /// @throws Error if `members` is not an object, if a name is not an identifier, or if such an
+  ///   optional is inside another member, where Terraform replaces `null` with the default.
   [[nodiscard]] static VariableValues from(const LiteralView& members);
 
   /// Takes over a loaded file, keeping its text for `Layout::as_loaded`.

@@ -37,10 +37,10 @@ std::string json_to_print(const Document& document, const WriteOptions& options 
 /// A document that was loaded from native syntax is written so that `to_hcl` can tell its nested
 /// blocks from its arguments again; see docs/reference/documents.md.
 ///
-/// @throws Error if a block lacks a required argument or nested block, if a variable's default does
-///   not fit its type, if a value needs `WriteOptions::target` or is not valid for that target, or
-///   if `Layout::as_loaded` is used and the original text is not valid JSON. A block that
-///   was already incomplete, or had such a default, when it was loaded is written as it is.
+/// @throws Error if the document is incomplete, if a block lacks a required argument or nested
+///   block, if a variable's default does not fit its type, or if a value needs
+///   `WriteOptions::target` or is not valid for that target. A block that already lacked such an
+///   item, or had such a default, when it was loaded is written as it is.
 [[nodiscard]] std::string to_json(const Document& document, const WriteOptions& options = {});
 
 /// Passes the JSON text of `document` to `write` in chunks, without building it in memory as a
@@ -57,12 +57,12 @@ void write_chunks(const Document& document, Write&& write, const WriteOptions& o
   detail::write_json_chunks(pass_on, document, options);
 }
 
-/// Writes the JSON text of `document` to `stream`. Check the stream's state afterward to detect I/O
-/// errors.
+/// Writes the JSON text of `document` to `stream`. The stream may still fail when it is flushed or
+/// closed.
 ///
 ///     write(std::cout, doc, {.order = Order::sorted});
 ///
-/// @throws Error in the same cases as `to_json`.
+/// @throws Error in the same cases as `to_json`, or if the stream has failed.
 template <detail::TextStream Stream>
 void write(Stream& stream, const Document& document, const WriteOptions& options = {}) {
   write_chunks(
@@ -71,6 +71,10 @@ void write(Stream& stream, const Document& document, const WriteOptions& options
         stream.write(data, static_cast<std::ptrdiff_t>(size));
       },
       options);
+  if constexpr (requires { stream.fail(); }) {
+    if (stream.fail())
+      throw Error("cannot write the document, because the stream has failed or did not open");
+  }
 }
 
 }  // namespace tfpp

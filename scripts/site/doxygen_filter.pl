@@ -12,6 +12,9 @@ s{\A((?:(?!namespace ).*\n)*?)\n((?:///.*\n)+)(?=\n|namespace )}{$1/// \@file\n$
 s{^( *///<? (?! {4}).*)}{$1 =~ s/(?:`[^`]*`|"[^"]*")(*SKIP)(*FAIL)|(?<=[ (])(?=Terraform\b(?!::))/%/gr}mge;
 # The object of a setter is not among the arguments of a call.
 s{this Self&& me(?:, ?)?}{}g;
+s{detail::Bool\b}{bool}g;
+# Doxygen takes a conditional `explicit` for the name of a function.
+s{\bexplicit\([^()]*\)}{}g;
 # Users call the members that public classes inherit from these bases, so they leave `detail`.
 s{^namespace tfpp::detail \{}{namespace tfpp \{ namespace detail \{}mg;
 s{^\}(?=  // namespace tfpp::detail$)}{\}\}}mg;

@@ -79,7 +79,7 @@ Value reloaded(X x, Syntax syntax) {
   return loaded->local("x").as_expr();
 }
 
-Value commented(X x) { return comment_after(x, "a comment"); }
+Value commented(X x) { return comment_next_to("a comment", x); }
 
 /// An index and a part of a template reject a comment.
 bool takes_comment(Operation f) {

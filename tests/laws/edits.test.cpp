@@ -105,7 +105,7 @@ Document built(const std::vector<Statement>& statements, Holder holder) {
     for (const Action& action : statement.actions) {
       Value value(action.name);
       if (action.has_above) value = Value(comment_above("above " + action.name + '.', value));
-      if (action.has_after) value = Value(comment_after(value, "after " + action.name + '.'));
+      if (action.has_after) value = Value(comment_next_to("after " + action.name + '.', value));
       actions.add(value);
     }
     objects.add(Object().set("sid", statement.name).set("effect", "Allow").set("actions", actions));

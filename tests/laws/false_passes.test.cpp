@@ -111,7 +111,7 @@ BOOST_AUTO_TEST_CASE(no_predicate_decides_about_a_subject_that_was_not_read_in_f
     }
     const Verdict clean =
         result_of([&] { return subject.second([](const Subject& s) { return checks_clean(s); }); });
-    BOOST_TEST(!static_cast<bool>(clean), subject.first << ": " << clean);
+    BOOST_TEST(!clean.passed(), subject.first << ": " << clean);
   }
 }
 
@@ -154,7 +154,7 @@ BOOST_AUTO_TEST_CASE(an_offline_plan_cannot_tell_what_happens_to_deployed_object
       BOOST_TEST(none(plan, selector).undecided());
       BOOST_TEST(tfpp_test::says(has(plan, selector).message(), {"keeps_addresses"}));
     }
-    BOOST_TEST(!static_cast<bool>(is_no_op(plan)));
+    BOOST_TEST(!is_no_op(plan).passed());
   }
 }
 

@@ -108,7 +108,7 @@ std::vector<Form> forms_of(const PlainItem& module) {
 /// - `blocks`, `edit_blocks` and `erase_blocks` take a map for a block, as on a built document.
 /// - `get` and `arguments` find a block as a value, and `blocks()` does not list it.
 /// - The paths of `for_each_value` lack the index of a single block, and `"//"` is a value.
-/// - Setting the name of several blocks replaces or removes all of them, instead of throwing.
+/// - Removing the name of several blocks removes all of them, instead of throwing.
 bool cannot_tell_blocks(const Form& form) { return form.is_from_json && !form.has_schemas; }
 
 /// One top-level block of a sample, with a path in it.
@@ -151,7 +151,7 @@ void for_each_place(const std::function<void(const Place&)>& test) {
 void check_reading(const Place& place, const Form& form) {
   BlockView body = form.document.at(place.address);
   for (const BlockStep& step : place.path.blocks) {
-    const std::vector<BlockView> blocks = body.blocks(step.type);
+    const std::vector<BlockView> blocks = body.static_blocks(step.type);
     BOOST_TEST(step.index < blocks.size(), form.name << " lacks " << step.type);
     if (step.index >= blocks.size()) return;
     body = blocks[step.index];
@@ -161,7 +161,12 @@ void check_reading(const Place& place, const Form& form) {
       place.argument() != nullptr || !place.blocks().empty() || place.is_generated();
   BOOST_TEST(body.has(name) == exists, form.name);
   if (place.argument() == nullptr) {
-    BOOST_TEST(body.blocks(name).size() == place.blocks().size(), form.name << ": other blocks");
+    BOOST_TEST(body.static_blocks(name).size() == place.blocks().size(),
+               form.name << ": other blocks");
+    if (place.is_generated()) {
+      BOOST_CHECK_THROW(static_cast<void>(body.block(name)), Error);
+      return;
+    }
     BOOST_TEST(body.block(name).exists() == !place.blocks().empty(), form.name);
     if (place.blocks().empty()) BOOST_TEST(!body.get(name), form.name);
     return;
@@ -169,16 +174,17 @@ void check_reading(const Place& place, const Form& form) {
   const ValueReader found = body.get(name);
   BOOST_TEST(found.exists(), form.name << " lacks the argument");
   BlockView built = place.forms[0].document.at(place.address);
-  for (const BlockStep& step : place.path.blocks) built = built.blocks(step.type)[step.index];
+  for (const BlockStep& step : place.path.blocks)
+    built = built.static_blocks(step.type)[step.index];
   const ValueReader expected = built.at(name);
   if (!found.exists()) return;
   if (found.is_object() || found.is_list()) {
     BOOST_TEST(found.size() == expected.size(), form.name);
-    for (const ObjectMember& member : expected.members())
+    for (const ObjectMember& member : detail::if_literal(expected).members())
       BOOST_TEST(found[member.name].exists(), form.name << " lacks the key " << member.name);
   }
   if (place.path.position.is_attribute() && !expected.is_expr())
-    BOOST_TEST(body.blocks(name).size() == expected.size(), form.name << ": other rules");
+    BOOST_TEST(body.static_blocks(name).size() == expected.size(), form.name << ": other rules");
   // A program may name an attribute with a string, whereas a file has a reference.
   if (name == "ignore_changes") return;
   BOOST_TEST(Locals().set("v", found.as_expr()) == Locals().set("v", expected.as_expr()),

@@ -107,14 +107,15 @@ class Trial {
       if (!is_specified) continue;
       // Without a plan's schemas, nothing shows that the provider will compute a value.
       const bool sees_doubt = subject > 2 || !doubts.has(Doubt::computed_value);
-      if (verdict && holds == Truth::no)
+      if (verdict.passed() && holds == Truth::no)
         report("G1: a violated guard passes", doubts.category(), guard, subject);
-      if (verdict && holds == Truth::unknown && sees_doubt)
+      if (verdict.passed() && holds == Truth::unknown && sees_doubt)
         report("G1: a guard passes without proof", doubts.category(), guard, subject);
       if (holds != Truth::yes || !doubts.must_decide(subject)) continue;
       is_known = true;
       ++tally_.covered[subject_names[subject]];
-      if (!verdict) report("G4: a right guard does not pass", doubts.category(), guard, subject);
+      if (!verdict.passed())
+        report("G4: a right guard does not pass", doubts.category(), guard, subject);
     }
     if (passes_on != subject_count && fails_on != subject_count)
       report("G2: a guard fails that passes on another subject",
@@ -136,7 +137,7 @@ class Trial {
       if (slipped.slip == Slip::missing_module ? is_document(subject) || doubts.may_err(subject)
                                                : !has_schemas(subject))
         continue;
-      if (subjects_.run(subject, slipped.guard, expected))
+      if (subjects_.run(subject, slipped.guard, expected).passed())
         report("G3: a guard with a slip passes", std::string(name), slipped.guard, subject);
     }
   }
@@ -147,7 +148,7 @@ class Trial {
     ++tally_.covered["misspelled key"];
     const std::vector<testing::Expectation> expected = expectations_of(guard);
     for (std::size_t subject = 0; subject < subject_count; ++subject) {
-      if (doubts.must_decide(subject) && subjects_.run(subject, guard, expected))
+      if (doubts.must_decide(subject) && subjects_.run(subject, guard, expected).passed())
         report("G3: a guard with a slip passes", "misspelled key", guard, subject);
     }
   }

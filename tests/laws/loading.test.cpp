@@ -77,7 +77,7 @@ class RandomEdits {
 
   void edit_nested(Resource& group) {
     const std::string type = nested_types.at(random_.between<std::size_t>(0, 2));
-    const std::size_t count = group.blocks(type).size();
+    const std::size_t count = group.static_blocks(type).size();
     const int kind = random_.between(0, 9);
     const std::string first = type == "timeouts" && chance(2) ? type : type + "[0]";
     if (kind < 6) {
@@ -114,7 +114,7 @@ class RandomEdits {
   Value commented(int depth) {
     Value plain = value(depth);
     if (!chance(3)) return plain;
-    return is_native_ && chance(2) ? Value(comment_after(plain, text()))
+    return is_native_ && chance(2) ? Value(comment_next_to(text(), plain))
                                    : Value(comment_above(text(), plain));
   }
 

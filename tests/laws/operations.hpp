@@ -43,15 +43,17 @@ inline void load_text(S& s, const std::string& text, const std::string& name) {
 
 inline void read_value(const ValueReader& value) {
   print(value, value.kind(), value.try_as<Expr>().has_value(), value.try_as<Type>().has_value(),
-        value.try_as<int>().has_value(), value.try_as<std::string>().has_value(), value["a"],
-        value[0], value.to_value());
+        value.try_as<int>().has_value(), value.try_as<std::string>().has_value(), value.to_value());
+  if (value.is_object()) print(value["a"]);
+  if (value.is_list()) print(value[0]);
 }
 
 inline void read_block(S& s, const BlockView& block) {
   print(block, block.address(), block.comments().size(), block.labels().size(), block == s.block());
   for (const ArgumentView& argument : block.arguments()) {
-    read_value(block.get(argument.name));
-    for (const BlockView& nested : block.blocks(argument.name)) read_block(s, nested);
+    read_value(argument.value);
+    if (s.one_in(50)) print(block.get(argument.name)[0], block.block(argument.name));
+    for (const BlockView& nested : block.static_blocks(argument.name)) read_block(s, nested);
   }
   for (const BlockView& nested : block.blocks()) read_block(s, nested);
 }
@@ -111,16 +113,17 @@ inline void edit_block(S& s) {
 }
 
 inline void test_blocks(S& s, const Subject& subject) {
-  const Selector selectors[] = {resources(),
-                                data_sources(),
-                                variables(),
-                                outputs(),
-                                modules(),
-                                providers(),
-                                locals(),
-                                ephemerals(),
-                                blocks("terraform"),
-                                resources().having("tags").where(s.expectation())};
+  const Selector selectors[] = {
+      resources(),
+      data_sources(),
+      variables(),
+      outputs(),
+      modules(),
+      providers(),
+      locals(),
+      ephemerals(),
+      blocks("terraform"),
+      resources().without_modules().having("tags").where(s.expectation())};
   const Selector selector = s.one_in(2) ? resources() : s.random.pick(selectors);
   const Expectation expected = s.expectation();
   print(has(subject, selector, expected), none(subject, selector, expected),

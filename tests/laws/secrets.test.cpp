@@ -609,7 +609,7 @@ BOOST_AUTO_TEST_CASE(a_sensitive_output_stays_secret_in_the_root_that_reads_it) 
   reader.add(Resource("terraform_data", "a").set("input", read));
   const Verdict verdict = creates(plan_offline(Project().add(source, Root(reader))).at("reader"),
                                   "terraform_data.a", with("input", "x"));
-  BOOST_TEST((!verdict && !has(verdict.message(), mark)), verdict);
+  BOOST_TEST((!verdict.passed() && !has(verdict.message(), mark)), verdict);
   reader.add(Output("o").value(fn::cidrnetmask(read)));
   const Plan failed = plan_offline(Project().add(source, reader)).at("reader");
   BOOST_TEST((!failed && !has(failed.diagnostics.text(), mark)), failed.diagnostics);
@@ -627,7 +627,7 @@ BOOST_AUTO_TEST_CASE(a_failed_test_shows_no_password_of_a_url_or_a_connection_st
                                    creates(plan, "terraform_data.a", with("input.url", "x")),
                                    has_output(plan, "url", with("value", 1)),
                                    creates(plan, "terraform_data.a", with("input", value))}) {
-      BOOST_TEST((!verdict && has(verdict.message(), "(sensitive")), verdict);
+      BOOST_TEST((!verdict.passed() && has(verdict.message(), "(sensitive")), verdict);
       BOOST_TEST(!has(verdict.message(), mark), verdict);
     }
   }

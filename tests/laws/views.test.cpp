@@ -26,14 +26,14 @@ std::string shown(const BlockView& block) {
 
 /// Returns a function that reads one random part of `block`, and holds nothing but that part.
 std::function<std::string()> reader_of(const BlockView& block, Random& random) {
-  const std::vector<BlockView> nested = random.flip() ? block.blocks() : block.blocks("b0");
+  const std::vector<BlockView> nested = random.flip() ? block.blocks() : block.static_blocks("b0");
   if (!nested.empty() && random.flip()) return reader_of(random.pick(nested), random);
   const std::vector<ArgumentView> arguments = block.arguments();
   if (arguments.empty() || random.flip())
     return [block] { return shown(block) + shown(block.copy<Body>()); };
   const ArgumentView& argument = random.pick(arguments);
-  const ValueReader value = block.get(argument.name);
-  if (value.is_expr() || value.empty())
+  const ValueReader value = block.argument(argument.name);
+  if ((!value.is_list() && !value.is_object()) || value.empty())
     return [argument] { return argument.value.json().append(argument.name); };
   if (value.is_list()) return [first = value.begin()] { return (*first).json(); };
   return [member = value.members().back()] { return member.value.json().append(member.name); };

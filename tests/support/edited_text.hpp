@@ -29,6 +29,14 @@ namespace tfpp_test {
   return out;
 }
 
+/// Returns as much of `text` as loads, as a document that may be written.
+[[nodiscard]] inline tfpp::Document what_loads(const std::string& text,
+                                               const tfpp::LoadOptions& options = {}) {
+  tfpp::Document document = tfpp::load(text, options).partial();
+  tfpp::detail::DocumentAccess::source(document).loss.clear();
+  return document;
+}
+
 /// Loads `before` and edits its blocks until it equals `after`. The layout of `after` is discarded.
 /// @param at the offset where the edit starts; defaults to the first differing byte
 [[nodiscard]] inline tfpp::Document edited_document(const std::string& before,
@@ -38,8 +46,8 @@ namespace tfpp_test {
   using tfpp::detail::BlockTree;
   using tfpp::detail::DocumentAccess;
   const std::string text = without_space(after);
-  const tfpp::Loaded original = tfpp::load(before, options);
-  tfpp::Document document = tfpp::load(text, options).partial();
+  const tfpp::Document original = what_loads(before, options);
+  tfpp::Document document = what_loads(text, options);
   const auto words = [](std::string_view json) {
     std::vector<std::string_view> out;
     for (const auto& token : tfpp::detail::scan_json(json).tokens)
@@ -71,7 +79,7 @@ namespace tfpp_test {
              static_cast<std::uint32_t>(origin));
   }
   DocumentAccess::tree(document) = tree;
-  DocumentAccess::source(document) = DocumentAccess::source(original.partial());
+  DocumentAccess::source(document) = DocumentAccess::source(original);
   return document;
 }
 

@@ -44,7 +44,9 @@ void add_headings(const tfpp::Document& file,
 
 /// Returns whether a variable has a default, or a file gives values to variables.
 bool has_variable_values(const tfpp::LoadedDirectory& module) {
-  const auto has_default = [](const tfpp::BlockView& one) { return one.get("default").exists(); };
+  const auto has_default = [](const tfpp::BlockView& one) {
+    return one.argument("default").exists();
+  };
   const auto has_values = [](const tfpp::LoadedFile& file) {
     return tfpp::detail::holds_values(file.document.kind());
   };

@@ -77,10 +77,10 @@ class ModuleRoles {
     }
     Modules called;
     for (const tfpp::BlockView& call : loaded.partial().blocks("module")) {
-      if (const tfpp::ValueReader value = call.get("source");
+      if (const tfpp::ValueReader value = call.argument("source");
           value.exists() && tfpp::detail::may_refer_to_anything(tfpp::detail::node_of(value)))
         with_computed_source_.insert(key);
-      add_local(loaded.path(), call.get("source").try_as<std::string>().value_or(""), called);
+      add_local(loaded.path(), call.argument("source").try_as<std::string>().value_or(""), called);
     }
     return called;
   }
@@ -105,7 +105,7 @@ class ModuleRoles {
       if (!source.has_unknown) continue;
       add_possible(caller->folder(),
                    tfpp::detail::local_source_path(tfpp::detail::literal_start_of(
-                       caller->find("module", {name}).get("source"))),
+                       caller->find("module", {name}).argument("source"))),
                    root.possible_calls);
     }
     for (Modules* called : {&root.computed_calls, &root.possible_calls}) {

@@ -170,7 +170,7 @@ class PathSearch {
     if (!values_ || !tfpp::detail::text::is_identifier(name)) return {};
     return values_->get(name).exists()
                ? values_->get(name)
-               : module_.partial().find(tfpp::detail::joined({"var.", name})).get("default");
+               : module_.partial().find(tfpp::detail::joined({"var.", name})).argument("default");
   }
 
   /// Adds the paths in any text, such as the script in `bash ${path.module}/run.sh --fast`.

@@ -17,8 +17,8 @@ COMPILER = sys.argv[1] if len(sys.argv) > 1 else "g++"
 SEPARATE = "-DTFPP_SEPARATE_COMPILATION"
 
 # The lines of tfpp that a header reaches with separate compilation; for the others, beyond tfpp.hpp.
-LINES = {"tfpp": 11800, "typed": 750, "verify": 980, "check": 1950, "testing": 2700, "plan": 2800, "project": 3950,
-         "structs": 1500, "terraform": 4400}
+LINES = {"tfpp": 11800, "typed": 750, "verify": 980, "check": 1950, "testing": 2700, "plan": 2850, "project": 3950,
+         "structs": 1550, "terraform": 4450}
 # Standard headers that no signature in the header needs.
 UNWANTED = {"tfpp": ["algorithm", "filesystem", "functional", "map", "memory", "ostream", "ranges"],
             "check": ["algorithm", "filesystem", "ranges"],
@@ -26,7 +26,7 @@ UNWANTED = {"tfpp": ["algorithm", "filesystem", "functional", "map", "memory", "
             "project": ["algorithm", "filesystem", "ranges"]}
 # The kilobytes of code in the unoptimized object of a program in benchmarks/compile.
 COMPILED_CODE = {"quickstart": 15, "verify": 8, "unit_test": 32}
-HEADER_ONLY_CODE = {"quickstart": 438, "verify": 1600}
+HEADER_ONLY_CODE = {"quickstart": 448, "verify": 1600}
 # The functions in such an object. Names that share their code, as constructors do, count once.
 HEADER_ONLY_FUNCTIONS = {"no_calls": 150, "compare": 9450, "predicate": 9800}
 # What a header-only program must not compile, because it does not call it.

@@ -26,6 +26,7 @@ tfpp_add_constraints(
   boost_json.fail.cpp
   chains.fail.cpp
   compare.fail.cpp
+  conversions.fail.cpp
   diagnostics.fail.cpp
   expressions.fail.cpp
   files.fail.cpp

@@ -43,7 +43,7 @@ void f(Server& s) { s.size(true); }
 
 #ifdef CASE_commented_bool_for_number
 // expect-first-error: names::size[^a-z_].*cannot convert
-void f(Server& s) { s.size(comment_after(true, "why")); }
+void f(Server& s) { s.size(comment_next_to("why", true)); }
 #endif
 
 #ifdef CASE_number_for_bool

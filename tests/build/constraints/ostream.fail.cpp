@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// An expression cannot be streamed or formatted into a string.
+// An expression cannot be formatted into a string.
 #include <tfpp/ostream.hpp>
 #include <tfpp/tfpp.hpp>
 
@@ -9,10 +9,7 @@
 
 using namespace tfpp;
 
-#ifdef CASE_into_text
-// expect-first-error: an expression cannot be streamed into a string: use tmpl
-void f() { std::ostringstream() << var("x"); }
-#elif defined(CASE_formatted_expression)
+#ifdef CASE_formatted_expression
 // expect-first-error: would become plain text: use tmpl
 std::string text = std::format("{}", var("x"));
 #elif defined(CASE_formatted_value)

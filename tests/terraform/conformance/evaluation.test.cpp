@@ -240,7 +240,8 @@ BOOST_AUTO_TEST_CASE(nested_expressions_keep_their_values) {
   q.ask("for over an object", expr("{ for k, v in { a = 1 } : k => v + 1 }").attr("a"), 2);
   q.ask("members on lines of their own", expr("{\n  a = 1 # one\n  b = 2\n}").attr("b"), 2);
   q.ask("splat", to_expr(List{{{"a", 1}}, {{"a", 2}}}).splat("a"), boost::json::array{1, 2});
-  q.ask("steps after a splat", to_expr(List{{{"a", List{1}}}, {{"a", List{2}}}}).splat("a")[0],
+  q.ask("steps after a splat",
+        to_expr(List{{{"a", List{1}}}, {{"a", List{2}}}}).splat().attr("a")[0],
         boost::json::array{1, 2});
   q.ask("attribute of an object", to_expr({{"a", {{"b", one}}}}).attr("a").attr("b"), 1);
   q.ask("negative index of a negative", (-to_expr(List{-1, -2})[1]), 2);

@@ -625,14 +625,12 @@ BOOST_AUTO_TEST_CASE(moving_transfers_all_contents) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(a_moved_from_body_can_be_reused) {
+BOOST_AUTO_TEST_CASE(a_moved_from_body_can_be_reused_after_an_assignment) {
   for (const int arguments : {3, 60}) {
     Body original = numbered(arguments).block("b", {{"n", 1}});
     const Body moved = std::move(original);
-    original.set("a0", 1)
-        .set("a0", 2)
-        .block("b", {{"n", 2}})
-        .comment("again");  // NOLINT(bugprone-use-after-move)
+    original = Body();
+    original.set("a0", 1).set("a0", 2).block("b", {{"n", 2}}).comment("again");
     BOOST_TEST(says(body_text(original), {"\"//\":\"again\"", "\"a0\":2", "\"b\":{\"n\":2}"}));
   }
 }

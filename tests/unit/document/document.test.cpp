@@ -210,10 +210,11 @@ BOOST_AUTO_TEST_CASE(moving_transfers_all_contents) {
   BOOST_TEST((original == sample()));
 }
 
-BOOST_AUTO_TEST_CASE(a_moved_from_document_can_be_reused) {
+BOOST_AUTO_TEST_CASE(a_moved_from_document_can_be_reused_after_an_assignment) {
   Document original = sample();
   const Document moved = std::move(original);
-  original.add(Resource("t", "a"), Locals({{"l", 2}}));  // NOLINT(bugprone-use-after-move)
+  original = Document();
+  original.add(Resource("t", "a"), Locals({{"l", 2}}));
   BOOST_TEST(says(text_of(original), {R"("resource":{"t":{"a":{}}})", R"("locals":{"l":2})"}));
 }
 

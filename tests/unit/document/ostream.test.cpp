@@ -82,10 +82,10 @@ struct Recorder {
 
 BOOST_AUTO_TEST_SUITE(ostream_header)
 
-BOOST_AUTO_TEST_CASE(prints_expressions_and_values_in_native_syntax) {
-  BOOST_TEST(printed(var("a") + 1) == "var.a + 1");
-  BOOST_TEST(printed(var<types::number>("a") + 1) == "var.a + 1");
-  BOOST_TEST(printed(tmpl("web-{}", var("env"))) == R"("web-${var.env}")");
+BOOST_AUTO_TEST_CASE(prints_expressions_as_templates_and_values_in_native_syntax) {
+  BOOST_TEST(printed(var("a") + 1) == "${var.a + 1}");
+  BOOST_TEST(printed(var<types::number>("a") + 1) == "${var.a + 1}");
+  BOOST_TEST(printed(tmpl("web-{}", var("env"))) == "web-${var.env}");
   BOOST_TEST(printed(Value(List{1, {{"b", nullptr}}})) == "[1, { b = null }]");
   BOOST_TEST(printed(List{"a", true}) == R"(["a", true])");
   BOOST_TEST(printed(Object{{"a b", 1}}) == R"({ "a b" = 1 })");

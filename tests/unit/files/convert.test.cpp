@@ -117,7 +117,7 @@ BOOST_AUTO_TEST_CASE(a_comment_goes_with_its_item) {
        {R"(doc.comment("The file.");)", R"(.comment_after("{", "opens"))",
         R"(.comment_here("checkov:skip=A"))", R"(.comment_after("source", "local"))",
         R"(.count(comment_above("Two.", 2)))",
-        R"(List{comment_after(80, "HTTP")}.comment_here("443,"))",
+        R"(List{comment_next_to("HTTP", 80)}.comment_here("443,"))",
         R"(doc.comment_here("The end.");)"})
     BOOST_TEST(has(code, part));
 }
@@ -126,7 +126,7 @@ BOOST_AUTO_TEST_CASE(a_comment_in_an_expression_is_never_lost) {
   const auto code = [](const std::string& value) {
     return to_cpp(native("output o {\nvalue = " + value + "\n}"));
   };
-  BOOST_TEST(has(code("toset([{ b = 1 /* Two. */ }])"), R"({"b", comment_after(1, "Two.")})"));
+  BOOST_TEST(has(code("toset([{ b = 1 /* Two. */ }])"), R"({"b", comment_next_to("Two.", 1)})"));
   BOOST_TEST(has(code("max(\n# C:\\\n1,\n)"), R"x(fn::max(comment_above(R"(C:\)", 1)))x"));
   BOOST_TEST(has(code("var.a + /* One. */ 1"), R"(raw("${var.a + /* One. */ 1}"))"));
   BOOST_TEST(has(code(R"("a${var.a /* One. */}")"), R"(raw("a${var.a /* One. */}"))"));

@@ -489,10 +489,12 @@ BOOST_AUTO_TEST_CASE(keeps_everything_before_a_syntax_error) {
   const Loaded loaded = load(R"({"variable":{"v":{"default":[1,{"a":2,"b")");
   BOOST_TEST(!loaded);
   BOOST_TEST(loaded.diagnostics()[0].rule == "json-syntax");
-  BOOST_TEST(to_json(loaded.partial(), compact) == R"({"variable":{"v":{"default":[1,{"a":2}]}}})");
-  BOOST_TEST(to_json(load(R"({"locals":{"a":1,"b")").partial(), compact) ==
+  BOOST_TEST(detail::json_to_print(loaded.partial(), compact) ==
+             R"({"variable":{"v":{"default":[1,{"a":2}]}}})");
+  BOOST_TEST(detail::json_to_print(load(R"({"locals":{"a":1,"b")").partial(), compact) ==
              R"({"locals":{"a":1}})");
-  BOOST_TEST(to_json(load(R"({"locals":{"a":1,}})").partial(), compact) == R"({"locals":{"a":1}})");
+  BOOST_TEST(detail::json_to_print(load(R"({"locals":{"a":1,}})").partial(), compact) ==
+             R"({"locals":{"a":1}})");
 }
 
 BOOST_AUTO_TEST_CASE(explains_malformed_json) {
@@ -534,7 +536,7 @@ BOOST_AUTO_TEST_CASE(invalid_utf8_is_repaired_wherever_it_occurs) {
         for (std::size_t at = 0; (at = filled.find('@')) != std::string::npos;)
           filled.replace(at, 1, character);
         const Loaded loaded = load(filled);
-        std::string out = to_json(loaded.partial(), compact);
+        std::string out = detail::json_to_print(loaded.partial(), compact);
         for (const tfpp::Diagnostic& one : loaded.diagnostics())
           if (one.rule != "invalid-unicode") out += one.summary + one.detail;
         return out;

@@ -127,7 +127,7 @@ BOOST_AUTO_TEST_CASE(determines_the_kind_of_each_file) {
 BOOST_AUTO_TEST_CASE(reads_tofu_files_only_for_opentofu) {
   const Folder folder({{"a.tf.json", R"({"output":{"a":{"value":1}}})"},
                        {"a.tofu.json", R"({"output":{"a":{"value":2}}})"}});
-  BOOST_TEST(to_json(*folder.load(), compact) == R"({"output":{"a":{"value":1}}})");
+  BOOST_TEST(detail::json_to_print(*folder.load(), compact) == R"({"output":{"a":{"value":1}}})");
   BOOST_TEST(to_json(*folder.load({.target = Target{Product::opentofu, {1, 8}}}), compact) ==
              R"({"output":{"a":{"value":2}}})");
 }

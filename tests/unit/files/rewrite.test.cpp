@@ -64,17 +64,17 @@ BOOST_AUTO_TEST_CASE(all_ways_of_writing_keep_the_text) {
 
 BOOST_AUTO_TEST_CASE(rejects_invalid_json) {
   const Loaded loaded = load("{\"locals\": {\"a\": 1,}}", {.name = "main.tf.json"});
-  BOOST_TEST(rejects([&] { return to_json(loaded.partial(), as_loaded); },
+  BOOST_TEST(rejects([&] { return detail::json_to_print(loaded.partial(), as_loaded); },
                      {"main.tf.json", "as it was loaded", "Trailing comma"}));
   BOOST_TEST(rejects([] { return rewrite("", Document()); }, {"the text", "Missing value"}));
   const std::string deep =
       "{\"locals\":{\"a\":" + std::string(2000, '[') + std::string(2000, ']') + "}}";
-  BOOST_TEST(rejects([&] { return to_json(*load(deep), as_loaded); }, {"too deep"}));
+  BOOST_TEST(rejects([&] { return detail::json_to_print(*load(deep), as_loaded); }, {"too deep"}));
 }
 
 BOOST_AUTO_TEST_CASE(preserves_text_that_terraform_rejects) {
   const std::string text = R"({ "locas": {"a": 1}, "resource": {"x": {"y": 1, "z": {} } } })";
-  BOOST_TEST(to_json(load(text).partial(), as_loaded) == text);
+  BOOST_TEST(to_json(what_loads(text), as_loaded) == text);
   BOOST_TEST(kept(text, R"({"locas":{"a":2},"resource":{"x":{"y":1,"z":{}}}})") ==
              R"({ "locas": {"a": 2}, "resource": {"x": {"y": 1, "z": {} } } })");
 }

@@ -95,8 +95,8 @@ BOOST_AUTO_TEST_CASE(erases_a_loaded_key_that_is_no_identifier) {
 BOOST_AUTO_TEST_CASE(sets_members_as_set_does) {
   BOOST_TEST(written(web().set("a", 1).set_arguments(parse(R"({"source": "${x}", "a": null})"))) ==
              R"({"resource":{"t":{"web":{"a":null,"source":"$${x}"}}}})");
-  BOOST_TEST(written(web().set_arguments({{"a", comment_after(var("v"), "why")}})) ==
-             written(web().set("a", comment_after(var("v"), "why"))));
+  BOOST_TEST(written(web().set_arguments({{"a", comment_next_to("why", var("v"))}})) ==
+             written(web().set("a", comment_next_to("why", var("v")))));
   BOOST_TEST(written(web().set_arguments(std::nullopt)) == written(web()));
   BOOST_TEST(written(built_in::Data("d").set_arguments({{"a", 1}}).input(2)) ==
              written(built_in::Data("d").set("a", 1).input(2)));
@@ -125,7 +125,7 @@ BOOST_AUTO_TEST_CASE(rejects_meta_arguments_from_data) {
 }
 
 BOOST_AUTO_TEST_CASE(sets_no_member_if_one_is_invalid) {
-  Resource block = web().set("a", comment_after(1, "why")).block("disk", {});
+  Resource block = web().set("a", comment_next_to("why", 1)).block("disk", {});
   const std::string before = written(block);
   for (const char* text :
        {R"({"a": 2, "b": 2, "//": 2})", R"({"a": 2, "disk": 2})", "[]", "null"}) {
@@ -190,7 +190,7 @@ BOOST_AUTO_TEST_CASE(takes_a_json_type_with_a_greedy_conversion) {
     return written(web()
                        .set("a", Value(json))
                        .set("b", List{json, Literal(json), Object(json)})
-                       .set("c", comment_after(json, "why"))
+                       .set("c", comment_next_to("why", json))
                        .block("d", json)
                        .set_arguments(json),
                    built_in::Data("d").input(json));

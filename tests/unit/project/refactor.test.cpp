@@ -139,7 +139,7 @@ BOOST_AUTO_TEST_CASE(the_guard_follows_a_computed_path_out_of_a_called_module) {
       {R"(format("%s/%s", path.module, var.f))", "lib/values"}};
   for (const auto& [path, changed] : cases) {
     BOOST_TEST(guard(path, "other"), path);
-    BOOST_TEST(!static_cast<bool>(guard(path, changed)), path);
+    BOOST_TEST(!guard(path, changed).passed(), path);
   }
 }
 
@@ -239,8 +239,7 @@ BOOST_AUTO_TEST_CASE(the_guard_ignores_other_files_if_a_path_is_one_of_a_few) {
                              resources("*"));
     };
     BOOST_TEST(guard("other.json"), path);
-    for (const char* file : {"prod.json", "dev.json"})
-      BOOST_TEST(!static_cast<bool>(guard(file)), path);
+    for (const char* file : {"prod.json", "dev.json"}) BOOST_TEST(!guard(file).passed(), path);
   }
 }
 

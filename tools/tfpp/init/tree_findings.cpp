@@ -109,7 +109,7 @@ void add_unfit_roots(const ConvertedTree& converted, const std::string& program,
     const tfpp::Document& module = folder.versions.back().partial();
     if (covered.contains(path) && needs_caller(module)) out.invalid_roots.insert(path);
     for (const tfpp::BlockView& settings : module.blocks("terraform")) {
-      const std::string wanted(tfpp::detail::text_in(settings.get("required_version")));
+      const std::string wanted(tfpp::detail::text_in(settings.argument("required_version")));
       if (version.empty() || wanted.empty() || tfpp::detail::satisfies(version, wanted)) continue;
       for (const std::string& root : folder.roots)
         if (covered.contains(root) && out.invalid_roots.insert(root).second)

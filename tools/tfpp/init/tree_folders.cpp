@@ -84,7 +84,7 @@ std::set<std::string> with_related_folders(const SourceTree& tree,
     if (!tfpp::detail::may_call_local_module(text)) continue;
     const tfpp::Loaded file = tfpp::load(text, {.name = path});
     for (const tfpp::BlockView& call : file.partial().modules()) {
-      const std::string_view source = tfpp::detail::text_in(call.get("source"));
+      const std::string_view source = tfpp::detail::text_in(call.argument("source"));
       if (!tfpp::detail::is_local_source(source)) continue;
       graph.add_call(folder_of(path),
                      reader.without_links(tfpp::detail::called_folder(folder_of(path), source)));
@@ -143,7 +143,8 @@ class TerragruntUnits {
     // Terragrunt supplies the settings of the backend, and keeps no state beside a module.
     const bool has_settings =
         std::ranges::any_of(module.blocks("terraform"), [](const tfpp::BlockView& settings) {
-          return !settings.block("backend").arguments().empty() || settings.block("cloud");
+          return !settings.static_block("backend").arguments().empty() ||
+                 settings.static_block("cloud");
         });
     return !has_settings && !tfpp::detail::has_local_state(tfpp::PathText(tree_.file(path)));
   }
@@ -186,10 +187,10 @@ void assign_roles(const SourceTree& tree, TreeFolders& folders) {
 
 bool needs_opentofu(const tfpp::Document& file) {
   const auto has_encryption = [](const tfpp::BlockView& settings) {
-    return settings.block("encryption").exists();
+    return settings.static_block("encryption").exists();
   };
   const auto is_repeated = [](const tfpp::BlockView& provider) {
-    return provider.get("for_each").exists();
+    return provider.argument("for_each").exists();
   };
   return std::ranges::any_of(file.blocks("terraform"), has_encryption) ||
          std::ranges::any_of(file.blocks("provider"), is_repeated);

@@ -86,14 +86,14 @@ class NeedTracer {
       }
       // A way out of the tree and back in depends on the name of its folder.
       for (const tfpp::BlockView& call : module.partial().modules())
-        stay_inside(path, call.get("source"), root, /*is_source=*/true);
+        stay_inside(path, call.argument("source"), root, /*is_source=*/true);
       for (const tfpp::BlockView& settings : module.partial().blocks("terraform"))
-        if (const tfpp::BlockView backend = settings.block("backend");
+        if (const tfpp::BlockView backend = settings.static_block("backend");
             backend.label(0) == "local" && path == root)
-          add_state(root, backend.get("path"), out_.absolute_states);
+          add_state(root, backend.argument("path"), out_.absolute_states);
       for (const tfpp::BlockView& state : module.partial().blocks("data"))
-        if (state.get("backend").try_as<std::string>() == "local")
-          add_state(root, tfpp::detail::if_literal(state.get("config"))["path"],
+        if (state.argument("backend").try_as<std::string>() == "local")
+          add_state(root, tfpp::detail::if_literal(state.argument("config"))["path"],
                     out_.absolute_reads);
     }
   }

@@ -105,10 +105,6 @@ class Printable {
   friend Stream& operator<<(Stream& stream, const T& printed) {
     static_assert(
         requires { sizeof(Printing<T>); }, "include <tfpp/ostream.hpp> to print it with <<");
-    static_assert(
-        !std::derived_from<T, Expr> || !requires { stream.str(); },
-        "an expression cannot be streamed into a string: use tmpl(\"web-{}\", e) to interpolate "
-        "it, or to_native(e) to get its native syntax");
     Printing<T>::print(stream, printed);
     return stream;
   }
@@ -266,7 +262,7 @@ class Expr : public detail::ExpressionOperators {
   ///     var("sizes")["blue"]      // var.sizes["blue"]
   ///     var("sizes")[each::key]   // var.sizes[each.key]
   ///
-  /// @throws Error if `key` is NaN or infinite, or has a comment.
+  /// @throws Error if `key` is NaN or infinite or has a comment, or directly after `splat(name)`.
   [[nodiscard]] Expr operator[](const ValueView& key) const;
 
   /// Applies the splat operator. Subsequent attribute and index steps apply to each element.
@@ -280,8 +276,10 @@ class Expr : public detail::ExpressionOperators {
   ///
   ///     var("hosts").splat("id")   // var.hosts[*].id
   ///
+  /// The result is a list, but Terraform would apply a further `[]` to each element, so that
+  /// throws.
   /// @throws Error if `name` is not an identifier.
-  [[nodiscard]] Expr splat(std::string_view name) const { return splat().attr(name); }
+  [[nodiscard]] Expr splat(std::string_view name) const;
 
   /// Declares the Terraform type of this expression, so that the C++ compiler can check how it is
   /// used. The declared type is trusted; `types::any` disables the checks. Defined in typed.hpp.
@@ -332,6 +330,8 @@ class Expr : public detail::ExpressionOperators {
   detail::text::ShortText text_;
   Precedence precedence_;
   bool is_template_;
+  /// Whether it is the result of `splat(name)`.
+  bool is_splat_list_ = false;
 };
 
 namespace detail {
@@ -353,9 +353,19 @@ struct ExprWriter {
   static Expr start(Precedence precedence) noexcept { return Expr(precedence); }
   static Expr start_template() noexcept { return Expr(Precedence::primary, true); }
   static text::ShortText& text(Expr& e) noexcept { return e.text_; }
+  /// Marks `e` as the result of `splat(name)`.
+  template <class E>
+  static E as_splat_list(E e) noexcept {
+    static_cast<Expr&>(e).is_splat_list_ = true;
+    return e;
+  }
 };
 
 }  // namespace detail
+
+inline Expr Expr::splat(std::string_view name) const {
+  return detail::ExprWriter::as_splat_list(splat().attr(name));
+}
 
 /// Returns the native syntax of an expression, as it would appear between `${` and `}`. The result
 /// is meant for display: if you pass it back as a value, it is a literal string.

@@ -84,6 +84,7 @@ class Template {  // Write ::Template for a type of your own.
   void add_value(const ValueView& value);
   class Inserter final : public detail::IgnoringSink {
    public:
+    [[nodiscard]] bool builds_expression() const noexcept override { return true; }
     explicit Inserter(Template& target) : target_(target) {}
     void null() override { reject("null"); }
     void boolean(bool value) override { target_.literal(value ? "true" : "false"); }

@@ -311,7 +311,9 @@ class [[nodiscard]] Ref : public detail::TypedExpr {
   ///     var<types::list(types::any_object)>("hosts").splat("id")   // var.hosts[*].id
   ///
   /// @throws Error if `name` is not an identifier.
-  [[nodiscard]] auto splat(std::string_view name) const { return splat().attr(name); }
+  [[nodiscard]] auto splat(std::string_view name) const {
+    return detail::ExprWriter::as_splat_list(splat().attr(name));
+  }
 };
 
 template <KnownType T, detail::Included>

@@ -5,7 +5,7 @@
 #include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/text/key_text.hpp>
 
-#include <cstdint>
+#include <cstddef>
 #include <string_view>
 
 namespace tfpp {
@@ -96,8 +96,13 @@ class ValueSink {
   friend void send_comment(ValueSink& sink, const detail::ItemComment& comment) {
     sink.take_comment(comment);
   }
-  /// Returns whether an omitted member of a struct would get its default back.
+  /// Says that the members of the objects at this `depth` set variables. At 0, the whole value
+  /// does.
+  virtual void expect_variables(std::size_t /*depth*/) noexcept {}
+  /// Returns whether the innermost object is inside a variable, where `null` selects a default.
   [[nodiscard]] virtual bool restores_defaults() const noexcept { return false; }
+  /// Returns whether the value becomes a part of an expression, and so loses its YAML notes.
+  [[nodiscard]] virtual bool builds_expression() const noexcept { return false; }
   virtual void take_comment(const detail::ItemComment& /*comment*/) {}
 
   bool finds_suspects_ = true;

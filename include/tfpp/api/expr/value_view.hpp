@@ -35,7 +35,9 @@ class BasicKey {
   template <detail::TextLike T>
     requires(!std::same_as<T, Expr> && !std::is_array_v<T>)
   BasicKey(const T& name)
-      : text_(detail::text::KeyText::from_text(detail::text::checked_view(name))) {}
+      : text_(detail::text::KeyText::from_text(detail::text::checked_view(name))) {
+    static_assert(detail::AlwaysText<T>, "a key does not call emit_value; convert it to a string");
+  }
   template <std::size_t N>
   BasicKey(char (&buffer)[N]) : BasicKey(detail::text::c_string(buffer, N)) {}
   BasicKey(const Expr& name)
@@ -458,9 +460,10 @@ class BasicView {
     const auto& key = detail::pair_key(pair);
     if constexpr (detail::text::Integer<std::remove_cvref_t<decltype(key)>>) {
       sink.key(detail::text::NumberText(key).view(), false);
-    } else if constexpr (std::is_enum_v<std::remove_cvref_t<decltype(key)>>) {
+    } else if constexpr (!detail::AlwaysText<std::remove_cvref_t<decltype(key)>>) {
       detail::emit_key(sink, key);
     } else {
+      detail::own_json::reject_writer<std::remove_cvref_t<decltype(key)>>();
       sink.key(detail::text::checked_view(key), false);
     }
     detail::emit_view(sink, value);

@@ -36,6 +36,12 @@ class JsonValue : public ValueReader {
 
 namespace detail {
 
+/// Returns `json` for reading a document whose shape is not known; see `if_literal`.
+inline JsonValue of_any_shape(JsonValue json) {
+  static_cast<ValueReader&>(json) = if_literal(json);
+  return json;
+}
+
 /// Parses the JSON object in a `SavedOutput`. Otherwise adds a diagnostic, and returns a value that
 /// does not exist.
 /// @param name The file name for the diagnostic.
@@ -48,10 +54,11 @@ JsonValue load_json_object(const std::string& path, Diagnostics& diagnostics);
 /// Returns the member `name` if it is a string. Otherwise returns an empty string.
 std::string string_in(const ValueReader& object, std::string_view name);
 inline bool is_true_in(const ValueReader& object, std::string_view name) {
-  return object[name].kind() == ValueKind::boolean && object[name].as_bool();
+  const ValueReader member = if_literal(object)[name];
+  return member.kind() == ValueKind::boolean && member.as_bool();
 }
 inline std::size_t count_in(const ValueReader& object, std::string_view name) {
-  return object[name].try_as<std::size_t>().value_or(0);
+  return if_literal(object)[name].try_as<std::size_t>().value_or(0);
 }
 
 }  // namespace detail

@@ -66,15 +66,20 @@ template <class T = Object>
 /// Returns `value` with the comment `text` at the end of its last line. A text of several lines
 /// stands above the value instead.
 ///
-///     .set("readers", List{comment_after("10.1.0.0/16", "office")})
+///     .set("readers", List{comment_next_to("office", "10.1.0.0/16")})
 ///     // In HCL:   "10.1.0.0/16", # office
 ///     // In JSON:  "//": "readers[0]: office", "readers": ["10.1.0.0/16"]
 ///
 /// @throws Error if `text` is not valid UTF-8.
 template <class T = Object>
-[[nodiscard]] detail::CommentedCopy<T> comment_after(const T& value, std::string_view text) {
+[[nodiscard]] detail::CommentedCopy<T> comment_next_to(std::string_view text, const T& value) {
   return {{detail::CommentPlace::after, text}, value};
 }
+
+/// @cond
+TFPP_MISTAKE("write comment_next_to(text, value); it takes the text first, as comment_above does",
+             Value comment_after(const ValueView&, const ValueView&));
+/// @endcond
 
 }  // namespace tfpp
 

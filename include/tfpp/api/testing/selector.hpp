@@ -37,6 +37,11 @@ class Selector {
   ///
   ///     all(doc, resources("aws_*").having("tags"), with("tags.Owner"))
   [[nodiscard]] Selector having(std::string_view attribute) const;
+  /// Returns a selector for only the subject's own blocks, and not those of the modules that it
+  /// calls. Without it, a predicate cannot tell if it lacks the files of a called module.
+  ///
+  ///     all(doc, resources("aws_*").without_modules(), with("tags.Owner"))
+  [[nodiscard]] Selector without_modules() const;
   /// Returns a selector for only those objects that meet all of `expected`. If that cannot be told
   /// of an object, a verdict that depends on it cannot tell.
   ///
@@ -73,8 +78,10 @@ class Selector {
                              std::string_view name) const;
   /// Returns whether it selects in called modules too.
   [[nodiscard]] bool enters_modules() const noexcept {
-    return type_ == "resource" || type_ == "data" || type_ == "ephemeral" || type_ == "action";
+    return !skips_modules_ && grammar::has_word("resource data ephemeral action", type_);
   }
+  /// Returns whether it comes from `without_modules`.
+  [[nodiscard]] bool skips_modules() const noexcept { return skips_modules_; }
   /// Returns the block type, such as `resource`.
   [[nodiscard]] const std::string& block_type() const noexcept TFPP_LIFETIMEBOUND { return type_; }
   /// Returns why it can never select anything, or an empty string.
@@ -88,6 +95,7 @@ class Selector {
   std::vector<std::string> parts_{};
   std::string attribute_{};
   std::vector<Expectation> conditions_{};
+  bool skips_modules_ = false;
 };
 
 /// @name Selectors for each block type. See `Selector` for the syntax of `name`.

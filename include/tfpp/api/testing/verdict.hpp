@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/error.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/text_stream.hpp>
 
 #include <concepts>
 #include <string>
+#include <type_traits>
 #include <utility>
 
 namespace tfpp {
@@ -33,8 +35,8 @@ namespace testing {
 ///     CHECK(has_resource(doc, "aws_vpc"));            Catch2
 ///     if (const auto found = has_resource(doc, "aws_vpc"); !found) std::cerr << found;
 ///
-/// Each framework prints the message on failure. A predicate that cannot tell fails, and is
-/// `undecided`. An assertion of `!verdict` in Boost.Test or GoogleTest then fails too.
+/// Each framework prints the message on failure. A predicate that cannot tell is `undecided`, and
+/// is neither true nor false: an assertion of it or of `!verdict` fails, and a condition throws.
 class [[nodiscard]] Verdict {
  public:
   /// Creates a verdict that has `passed` or not, with `message` as its explanation.
@@ -42,10 +44,16 @@ class [[nodiscard]] Verdict {
   /// Creates the verdict of a predicate that cannot tell, with `message` as the reason.
   static Verdict cannot_tell(std::string message);
 
-  /// Returns true if the predicate passed.
-  [[nodiscard]] explicit operator bool() const noexcept { return passed_; }
-  /// Returns what converts to true unless the predicate passed, as in `if (!verdict)`. As a whole
-  /// assertion, `BOOST_TEST(!verdict)`, it holds only if the verdict is not `undecided` either.
+  /// Returns true if the predicate passed, and false if it failed or cannot tell.
+  [[nodiscard]] bool passed() const noexcept { return passed_; }
+  /// Returns `passed()`.
+  /// @throws Error with the message if the verdict is `undecided`.
+  [[nodiscard]] explicit operator bool() const {
+    if (undecided_) throw Error(message_);
+    return passed_;
+  }
+  /// Returns the opposite, for `if (!verdict)` and `BOOST_TEST(!verdict)`. If the verdict is
+  /// `undecided`, the condition throws and the assertion fails.
   [[nodiscard]] detail::NegatedVerdict operator!() const;
   /// Returns true if the predicate failed because it cannot tell: a value is unknown, something was
   /// left out or did not load, or an expectation is invalid.
@@ -84,14 +92,17 @@ class NegatedVerdict {
   explicit NegatedVerdict(testing::Verdict verdict, unsigned negations = 1) noexcept
       : verdict_(std::move(verdict)), negations_(negations) {}
 
-  [[nodiscard]] NegatedVerdict operator!() const {
-    return NegatedVerdict(verdict_, negations_ + 1);
+  template <class Self>
+  [[nodiscard]] NegatedVerdict operator!(this Self&& me) {
+    NegatedVerdict next(me.verdict_, me.negations_ + 1);
+    // The two negations of `BOOST_TEST(verdict)` have no variable between them.
+    next.is_condition_ = me.negations_ == 1 && std::is_reference_v<Self>;
+    return next;
   }
 
-  operator bool() const noexcept {  // NOLINT(google-explicit-constructor): `!` must give a bool
-    const bool passed = static_cast<bool>(verdict_);
-    if (negations_ % 2 == 0) return passed;
-    return !passed && (negations_ == 1 || !verdict_.undecided());
+  operator bool() const {  // NOLINT(google-explicit-constructor): `!` must give a bool
+    if (is_condition_) return static_cast<bool>(verdict_) == (negations_ == 2);
+    return !verdict_.undecided() && verdict_.passed() == (negations_ % 2 == 0);
   }
 
   template <AssertionResult T>
@@ -109,6 +120,7 @@ class NegatedVerdict {
  private:
   testing::Verdict verdict_;
   unsigned negations_;
+  bool is_condition_ = negations_ == 1;
 };
 
 }  // namespace detail

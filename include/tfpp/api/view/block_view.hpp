@@ -102,7 +102,12 @@ class BlockView : public detail::bases::BlockViewBase {
   /// the number of items in the body.
   ///
   ///     web.get("monitoring").value_or(false);  // false if it is not set
+  ///
+  /// @throws Error if `name` is a nested block, has a `dynamic` block, or is a path into an
+  ///   existing item, such as `tags.Name`.
   [[nodiscard]] ValueReader get(std::string_view name) const;
+  /// @private Like `get`, but it looks only at the arguments, and never throws.
+  [[nodiscard]] ValueReader argument(std::string_view name) const;
 
   /// Returns whether there is an argument or a nested block called `name`, or a `dynamic` block
   /// that generates such blocks. An argument counts even if it is null or false.
@@ -133,8 +138,18 @@ class BlockView : public detail::bases::BlockViewBase {
   /// nested blocks, such as `ingress`.
   ///
   ///     for (const BlockView& disk : web.blocks("ebs_block_device")) std::cout << disk.get("iops");
+  ///
+  /// @throws Error if a `dynamic` block generates more of them, if an argument of that name holds
+  ///   anything else, such as `var.rules`, or if `type` is a path into an existing item.
   [[nodiscard]] std::vector<BlockView> blocks(std::string_view type) const;
-  /// Returns the first element of `blocks(type)`, or an absent view.
+  /// Like `blocks`, but never throws. It skips `dynamic` blocks, and an argument unless all of it
+  /// is written as objects, so it returns nothing for `[{...}, local.ssh]`.
+  ///
+  ///     for (const BlockView& rule : group.static_blocks("ingress")) std::cout << rule;
+  [[nodiscard]] std::vector<BlockView> static_blocks(std::string_view type) const;
+  /// @private Returns the first of the `static_blocks`, or an absent view.
+  [[nodiscard]] BlockView static_block(std::string_view type) const;
+  /// Returns the first element of `blocks(type)`, or an absent view. It throws as `blocks` does.
   ///
   ///     web.block("lifecycle").get("prevent_destroy").value_or(false);
   [[nodiscard]] BlockView block(std::string_view type) const;
@@ -163,6 +178,10 @@ class BlockView : public detail::bases::BlockViewBase {
  private:
   friend struct detail::Access;
 
+  /// Throws `Error` if `name` exists in a form that a read of blocks, or else of a value, would
+  /// miss.
+  void require_readable(std::string_view name, bool reads_blocks) const;
+
   /// Returns an untyped copy of the block.
   [[nodiscard]] detail::BodyStore store() const;
   /// Returns the block, or a null cursor if the view has no block head. A standalone
@@ -175,8 +194,8 @@ class BlockView : public detail::bases::BlockViewBase {
   /// Calls `f` with the name and the value of each argument.
   template <class F>
   void for_each_argument(const F& f) const {
-    for (const detail::ArgumentRef argument : items_.arguments())
-      f(argument.name(), ValueReader(argument.value(), detail::place_of(node(), argument, owner_)));
+    for (const detail::ArgumentRef one : items_.arguments())
+      f(one.name(), ValueReader(one.value(), detail::place_of(node(), one, owner_)));
     for_each_member([&](std::string_view name, detail::ValueRef value) {
       if (name != detail::comment_property)
         f(name, ValueReader(value, {{}, name, row_->rest, false, owner_}));
@@ -229,6 +248,8 @@ BlockView BodyStore::view() const noexcept {
 
 template <Included>
 ValueReader BodyStore::get(std::string_view name) const {
+  if (may_have_blocks(name) || name.find_first_of(".[") != std::string_view::npos)
+    return view().get(name);
   tape().lend();
   const ArgumentRef argument = storage().argument(Access::key(Name(name)));
   if (!argument) return {};
@@ -249,6 +270,11 @@ template <Included>
 std::vector<BlockView> BodyStore::blocks(std::string_view type) const {
   alive_.check();
   return view().blocks(type);
+}
+template <Included>
+std::vector<BlockView> BodyStore::static_blocks(std::string_view type) const {
+  alive_.check();
+  return view().static_blocks(type);
 }
 
 }  // namespace detail

@@ -41,6 +41,8 @@ struct ValuePlace {
   bool is_data = false;
   /// Keeps the value alive. It is empty in readers that the library does not hand to users.
   TapeShare owner{};
+  /// Whether a value of another kind reads as having no parts; see `if_literal`.
+  bool is_lenient = false;
 
   /// Returns the special meaning that the language gives the argument.
   [[nodiscard]] grammar::Role role() const {
@@ -63,6 +65,24 @@ template <class T>
 concept GrowingList = requires(T list, typename T::value_type element) {
   list.insert(list.end(), std::move(element));
 };
+
+/// A program's `read_value` accepts this, but that of structs.hpp does not. The template argument
+/// leads argument-dependent lookup to the namespace `tfpp`.
+template <class Reader = ValueReader>
+struct LikeReader {
+  operator const Reader&() const;  // NOLINT(google-explicit-constructor)
+};
+
+/// Returns whether the program has a `read_value` for `T`. Does not compile if it is out of reach.
+template <class T>
+consteval bool has_own_reader() {
+  constexpr bool is_found = own_functions::Reads<LikeReader<>, T>;
+  using Global = own_functions::GlobalArgument<const ValueReader>;
+  static_assert(is_found || !own_functions::Reads<Global, T>,
+                "tfpp cannot call the read_value of this type: move it into the type's own "
+                "namespace, or into tfpp for a type of the standard library");
+  return is_found;
+}
 
 /// The operands of a comparison that exists only to explain why it does not compile.
 struct ComparedReader {
@@ -105,8 +125,8 @@ class ValueReader {
   /// Returns false if the reader is absent. An explicit `null` exists.
   [[nodiscard]] bool exists() const noexcept { return static_cast<bool>(node_); }
   /// Returns `exists()`.
-  /// @throws Error if the value is `false`, where the condition might mean either `exists()` or
-  ///   `as_bool()`.
+  /// @throws Error if the value is `false` or `null`, where the condition might mean either
+  ///   `exists()` or the value.
   explicit operator bool() const;
 
   /// Returns the kind of the value, or `null` if it is absent. Takes constant time except for raw
@@ -200,30 +220,36 @@ class ValueReader {
   }
   [[nodiscard]] std::string value_or(const char* otherwise) const;
 
-  /// Returns the number of list elements or object members, or 0 for other kinds. Takes linear
-  /// time.
-  /// @throws Error for an expression, whose elements only Terraform knows. So do `empty`, `begin`,
-  ///   `members` and `[]`; test `is_expr()` first.
+  /// Returns the number of list elements or object members, or 0 if the value is absent or null.
+  /// Takes linear time.
+  /// @throws Error for a string, a number, a bool or an expression.
   [[nodiscard]] std::size_t size() const;
   /// Returns whether `size()` is 0.
   [[nodiscard]] bool empty() const { return size() == 0; }
 
-  /// Iterates over the elements of a list. The range is empty for any other literal.
+  /// Iterates over the elements of a list. An absent or null value has none.
   ///
   ///     for (const ValueReader zone : doc.local("zones")) std::cout << zone.as_string();
+  ///
+  /// @throws Error for any other kind of value; test `is_list()` first.
   [[nodiscard]] Iterator begin() const;
   [[nodiscard]] Iterator end() const noexcept;
 
-  /// Returns the members of an object in order. It is empty for any other literal.
+  /// Returns the members of an object in order. An absent or null value has none.
   ///
   ///     for (const ObjectMember& tag : web.get("tags").members()) std::cout << tag.name;
+  ///
+  /// @throws Error for any other kind of value; test `is_object()` first.
   [[nodiscard]] std::vector<ObjectMember> members() const;
 
   /// Returns a list element, or an absent reader if `index` is out of range. Takes linear time.
+  /// @throws Error as `begin` does.
   [[nodiscard]] ValueReader operator[](std::size_t index) const;
   /// Returns an object member, or an absent reader if there is no such key. Takes linear time.
   ///
   ///     web.get("tags")["Name"].as_string();  // "web"
+  ///
+  /// @throws Error as `members` does.
   [[nodiscard]] ValueReader operator[](std::string_view name) const;
   [[nodiscard]] ValueReader operator[](const char* name) const {
     return name == nullptr ? ValueReader() : (*this)[std::string_view(name)];
@@ -286,8 +312,8 @@ class ValueReader {
   /// Returns `node()`, or throws if the value is absent.
   [[nodiscard]] detail::ValueRef existing() const;
 
-  /// Throws `Error` if the value is an expression.
-  void require_literal() const;
+  /// Throws `Error` unless the value is of the `wanted` kind, null or absent.
+  void require(ValueKind wanted) const;
 
   [[nodiscard]] bool is_raw_template() const noexcept;
 
@@ -359,9 +385,12 @@ inline const ValuePlace& place_of(const ValueReader& value) noexcept {
   return Access::place(value);
 }
 
-/// Returns `value`, or an absent reader for an expression, whose parts cannot be read.
+/// Returns a reader for searches that take any configuration. Where `[]`, `members`, `begin` and
+/// `size` would throw, it and its parts find nothing. It is absent for an expression.
 inline ValueReader if_literal(const ValueReader& value) {
-  return value.is_expr() ? ValueReader({}, place_of(value)) : value;
+  ValuePlace place = place_of(value);
+  place.is_lenient = true;
+  return {value.is_expr() ? ValueRef() : node_of(value), place};
 }
 
 /// Calls `f(const ObjectMember&)` for the members of an object. Unlike `members`, allocates
@@ -377,7 +406,7 @@ void for_each_object_member(const ValueReader& object, const F& f) {
 
 template <class T>
 T ValueReader::as() const {
-  if constexpr (std::same_as<T, ValueReader>) {
+  if constexpr (!detail::has_own_reader<T>() && std::same_as<T, ValueReader>) {
     return *this;
   } else if constexpr (requires { read_value(*this, std::type_identity<T>()); }) {
     return read_value(*this, std::type_identity<T>());

@@ -5,7 +5,8 @@
 
 #include <type_traits>
 
-/// How a setter reaches its object; see "Setters" in docs/architecture/document.md.
+/// How a setter reaches its object and takes a flag; see "Setters" in
+/// docs/architecture/document.md.
 namespace tfpp::detail {
 
 class BodyStore;
@@ -18,5 +19,17 @@ TFPP_INLINE_EVEN_UNOPTIMIZED inline Base& changeable(std::type_identity_t<Base>&
 template <class Base = BodyStore>
 TFPP_UNAVAILABLE("this object is const; remove the const, or call the setter on a copy")
 Base& changeable(const std::type_identity_t<Base>& object) noexcept;
+
+/// The `bool` parameter of a setter. It rejects a pointer, so that `"false"` does not become true.
+struct Bool {
+  template <class T>
+    requires std::is_convertible_v<const T&, bool>
+  Bool(const T& on) : value(static_cast<bool>(on)) {  // NOLINT(google-explicit-constructor)
+    static_assert(!std::is_pointer_v<std::decay_t<T>>,
+                  "this setter takes a bool, and a string or a pointer would always be true; write "
+                  "true or false");
+  }
+  bool value;
+};
 
 }  // namespace tfpp::detail

@@ -90,6 +90,11 @@
   template <class = void>         \
   TFPP_UNAVAILABLE(remedy)        \
   __VA_ARGS__
+/// Like `TFPP_MISTAKE`, for a declaration that deduces a type `T` with this `constraint`.
+#define TFPP_MISTAKE_FOR(constraint, remedy, ...) \
+  template <constraint T>                         \
+  TFPP_UNAVAILABLE(remedy)                        \
+  __VA_ARGS__
 /// These enclose a declaration as `TFPP_MISTAKE` does, without g++'s notes about the macro.
 #define TFPP_REMEDY(text) TFPP_UNAVAILABLE(text)
 #define TFPP_REFUSED
@@ -106,6 +111,9 @@
 #define TFPP_LIFETIMEBOUND
 #define TFPP_MISTAKE(remedy, ...)                                    \
   template <::tfpp::detail::Remedy = ::tfpp::detail::Remedy{remedy}> \
+  __VA_ARGS__ = delete
+#define TFPP_MISTAKE_FOR(constraint, remedy, ...)                                  \
+  template <constraint T, ::tfpp::detail::Remedy = ::tfpp::detail::Remedy{remedy}> \
   __VA_ARGS__ = delete
 #define TFPP_REMEDY(text) template <::tfpp::detail::Remedy = ::tfpp::detail::Remedy{text}>
 #define TFPP_REFUSED = delete

@@ -19,12 +19,16 @@
 namespace tfpp::detail {
 
 /// Returns an error for each mistake in the `files` of one module; see mistakes.hpp.
-inline Diagnostics mistakes_in(const std::vector<ModuleFile>& files) {
+inline Diagnostics mistakes_in(const std::vector<ModuleFile>& files,
+                               const OtherFiles* others = nullptr) {
   std::vector<const Document*> module;
   module.reserve(files.size());
   for (const ModuleFile& file : files) module.push_back(&*file.document);
   Diagnostics out;
-  find_mistakes(module, [&](const Document& document, const Mistake& mistake) {
+  // The search of a scope may find a string again.
+  std::set<std::pair<NodeRef, std::string>> seen;
+  const auto add = [&](const Document& document, const Mistake& mistake) {
+    if (!seen.emplace(mistake.node, mistake.detail).second) return;
     const auto file = std::ranges::find_if(
         files, [&](const ModuleFile& one) { return &*one.document == &document; });
     Diagnostic error = built_warning({*find_rule(mistake.rule), std::string(mistake.detail)},
@@ -36,10 +40,11 @@ inline Diagnostics mistakes_in(const std::vector<ModuleFile>& files) {
       if (node_of(at.value) == mistake.node) error.path = at.path;
     });
     out.add(std::move(error));
-  });
+  };
+  find_mistakes(module, add, others);
   for (const ModuleFile& file : files) {
     try {
-      check_values_of(*file.document);
+      check_values_of(*file.document, module, others);
     } catch (const Error& error) {
       out.add(not_writable(error, file.name));
     }

@@ -34,33 +34,33 @@ class InterfaceBuilder {
   using Kind = Record::Kind;
 
   SchemaWord input(const BlockView& variable) {
-    const ValueReader fallback = variable.get("default");
+    const ValueReader fallback = variable.argument("default");
     std::string notes;
     if (fallback.exists() && !is_set(variable, "sensitive"))
       notes = joined({"\n\nDefault: ", fallback.json()});
-    for (const BlockView& rule : variable.blocks("validation"))
-      notes += joined({"\n\nMust satisfy `", readable(rule.get("condition")),
-                       "`: ", readable(rule.get("error_message"))});
+    for (const BlockView& rule : variable.static_blocks("validation"))
+      notes += joined({"\n\nMust satisfy `", readable(rule.argument("condition")),
+                       "`: ", readable(rule.argument("error_message"))});
     SchemaWord flags = fallback.exists() ? Record::optional : Record::required;
-    if (variable.get("nullable").try_as<bool>().value_or(true)) flags |= Record::nullable;
-    return item(variable, constraint_of(variable.get("type")).type(), flags, notes);
+    if (variable.argument("nullable").try_as<bool>().value_or(true)) flags |= Record::nullable;
+    return item(variable, constraint_of(variable.argument("type")).type(), flags, notes);
   }
 
   SchemaWord output(const BlockView& block, ModuleScope& scope) {
     scope.enter(block);
-    const ValueReader declared = block.get("type");
+    const ValueReader declared = block.argument("type");
     return item(block,
                 declared.exists() ? constraint_of(declared).type()
-                                  : scope.evaluate(block.get("value")).value.type(),
+                                  : scope.evaluate(block.argument("value")).value.type(),
                 Record::computed, {});
   }
 
   SchemaWord item(const BlockView& block, const EvaluatedType& of, SchemaWord flags,
                   const std::string& more) {
     ImageBuilder::Notes notes{};
-    notes[Record::description] = image_.text(readable(block.get("description")) + more);
-    notes[Record::deprecation] = image_.text(readable(block.get("deprecated")));
-    if (block.get("deprecated").exists()) flags |= Record::deprecated;
+    notes[Record::description] = image_.text(readable(block.argument("description")) + more);
+    notes[Record::deprecation] = image_.text(readable(block.argument("deprecated")));
+    if (block.argument("deprecated").exists()) flags |= Record::deprecated;
     if (is_set(block, "sensitive")) flags |= Record::sensitive;
     return image_.item(image_.text(block.label(0)), type(of), flags | Record::nested, notes);
   }
@@ -99,7 +99,7 @@ class InterfaceBuilder {
   }
 
   static bool is_set(const BlockView& block, std::string_view flag) {
-    return block.get(flag).try_as<bool>().value_or(false);
+    return block.argument(flag).try_as<bool>().value_or(false);
   }
 
   static std::string readable(const ValueReader& value) {

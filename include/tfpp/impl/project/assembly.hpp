@@ -7,6 +7,7 @@
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/write/mistakes.hpp>
+#include <tfpp/impl/document/write/reference_rule.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/project/hand_written.hpp>
@@ -211,7 +212,7 @@ class Assembly {
                   [](const auto& file) { return !may_call_local_module(file.second.text.str()); });
     for (const Document& file : configuration_of(folder, target_)) {
       for (const BlockView& call : file.modules()) {
-        const std::string_view source = text_in(call.get("source"));
+        const std::string_view source = text_in(call.argument("source"));
         if (!is_local_source(source)) continue;
         const std::string& called = *known->second.insert(called_folder(path, source)).first;
         if (hand_written_) known->second.insert(hand_written_->reader().without_links(called));
@@ -276,18 +277,37 @@ class Assembly {
     return out;
   }
 
+  /// Calls `search` with the documents of each folder, and with what else its module declares. That
+  /// is null for a folder that is no module, such as one with tests.
+  void for_each_folder(
+      FunctionRef<void(const std::string&, const std::vector<ModuleFile>&, const OtherFiles*)>
+          search) const {
+    for (const auto& [folder, files] : documents_by_folder()) {
+      std::optional<std::vector<Document>> all;
+      const auto is_declared = [&](const LeadingNames& start) {
+        if (!all) all = configuration_of(with_all_files({folder}), target_);
+        return std::ranges::any_of(*all,
+                                   [&](const Document& file) { return declares(file, start); });
+      };
+      const OtherFiles others = is_declared;
+      const bool is_module = has_module(folder) || std::ranges::contains(order_, folder);
+      search(folder, files, is_module ? &others : nullptr);
+    }
+  }
+
   /// Throws `Error` for the first mistake in a module; see mistakes.hpp.
   void reject_mistakes(const SchemasOption& schemas = {}) const {
-    for (const auto& [folder, files] : documents_by_folder()) {
+    for_each_folder([&](const std::string& folder, const std::vector<ModuleFile>& files,
+                        const OtherFiles* others) {
       std::vector<const Document*> module;
       for (const ModuleFile& file : files) module.push_back(&*file.document);
       try {
-        detail::reject_mistakes(module);
+        detail::reject_mistakes(module, others);
         for (const Document* const file : module) reject_emptied(*file, schemas);
       } catch (const Error& error) {
         fail({folder, ": ", error.what()});
       }
-    }
+    });
   }
 
   /// Returns the bytes of every file.

@@ -66,7 +66,7 @@ class LoneFolder {
                                           const Document& module) const {
     if (!diagnostic.violates(rules::unreadable_module)) return false;
     const std::string source =
-        joined({text_in(module.find(diagnostic.address).get("source")), "/"});
+        joined({text_in(module.find(diagnostic.address).argument("source")), "/"});
     return std::ranges::any_of(folder_.calls, [&](const FolderLink& call) {
       return ModuleFolders::written_path_of(folder_.path, source) ==
              ModuleFolders::written_path_of(call.path, "");

@@ -38,7 +38,7 @@ class NullOutputs {
       }
     }
     for (const BlockView& output : root.merged().outputs())
-      if (NullSearch::finds_plain(output.get("value"), output, calls.front().second))
+      if (NullSearch::finds_plain(output.argument("value"), output, calls.front().second))
         names_.emplace(output.label(0));
   }
 

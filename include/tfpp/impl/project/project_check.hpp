@@ -191,10 +191,11 @@ inline Diagnostics with_mistakes_of(const Assembly& assembly, Diagnostics found,
                                     const CheckOptions& options) {
   std::vector<ModuleFile> all;
   Diagnostics mistakes;
-  for (const auto& [folder, files] : assembly.documents_by_folder()) {
-    mistakes.add(mistakes_in(files));
-    all.insert(all.end(), files.begin(), files.end());
-  }
+  assembly.for_each_folder(
+      [&](const auto& /*folder*/, const auto& files, const OtherFiles* others) {
+        mistakes.add(mistakes_in(files, others));
+        all.insert(all.end(), files.begin(), files.end());
+      });
   return with_mistakes(std::move(found), enabled(mistakes, options), all);
 }
 

@@ -65,7 +65,7 @@ class ProjectLint {
     for (const LoadedFile& file : loaded.files()) {
       for (const BlockView& call : file.document.modules()) note_call(folder, call);
       for (const BlockView& run : file.document.blocks(grammar::run_block.name))
-        for (const BlockView& call : run.blocks(grammar::module_block.name))
+        for (const BlockView& call : run.static_blocks(grammar::module_block.name))
           note_call(folder, call);
     }
   }

@@ -23,8 +23,9 @@ class ScopeMoves {
   ScopeMoves(const std::vector<Document>& own, const std::vector<Document>& all) {
     for (const Document& file : all) {
       for (const BlockView& block : file.blocks()) {
-        const std::string from(text_in(block.get("from")));
-        if (block.row() == grammar::moved_block) origins_.emplace(text_in(block.get("to")), from);
+        const std::string from(text_in(block.argument("from")));
+        if (block.row() == grammar::moved_block)
+          origins_.emplace(text_in(block.argument("to")), from);
         if (block.row() == grammar::moved_block || block.row() == grammar::removed_block)
           taken_.insert(from);
         if (can_move(block)) taken_.insert(block.address());

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
+#include "support/written.hpp"
 #include <tfpp/api/testing/blocks.hpp>
 #include <tfpp/tfpp.hpp>
 
@@ -21,7 +22,6 @@ Document network() {
     "variable": {"env": {"type": "string", "default": "dev"}},
     "locals": {"tags": {"Owner": "ops"}, "zones": ["a", "b"]},
     "data": {"aws_ami": {"x": {"most_recent": true}}},
-    "module": {"net": {"source": "./net"}},
     "resource": {
       "aws_instance": {
         "web": {"ami": "ami-1", "instance_type": "t3.micro", "tags": {"Name": "web", "Size": 1},
@@ -39,6 +39,8 @@ Document network() {
   })");
 }
 
+Document with_module() { return network().add(Module("net").source("./net")); }
+
 BOOST_AUTO_TEST_SUITE(predicates_about_blocks)
 
 BOOST_AUTO_TEST_CASE(find_blocks_by_name_address_and_pattern) {
@@ -55,7 +57,7 @@ BOOST_AUTO_TEST_CASE(find_blocks_by_name_address_and_pattern) {
   BOOST_TEST(has_output(doc, "output.ip"));
   BOOST_TEST(has_variable(doc, "env"));
   BOOST_TEST(has_variable(doc, "var.env", with("type", types::string), with("default", "dev")));
-  BOOST_TEST(has_module(doc, "n*", with("source", "./net")));
+  BOOST_TEST(has_module(with_module(), "n*", with("source", "./net")));
   BOOST_TEST(has_provider(doc, "aws", with("region", "eu")));
   BOOST_TEST(has_provider(doc, "aws.west", with("region", "us")));
   BOOST_TEST(has(doc, blocks("terraform"), with("required_version", ">=1.5"),
@@ -237,8 +239,10 @@ BOOST_AUTO_TEST_CASE(explain_why_they_pass) {
   BOOST_TEST(has_resource(network(), "aws_instance", with("ami", "ami-2")).message() ==
              "aws_instance.db matches");
   BOOST_TEST(none(network(), resources("google_*")).message() ==
-             "there is no matching resource \"google_*\"\n  not searched, because the subject is "
-             "one file: module.net");
+             "there is no matching resource \"google_*\"");
+  BOOST_TEST(
+      tfpp_test::says(has_resource(with_module(), "aws_vcp").message(),
+                      {"cannot tell", "did you mean aws_vpc.main?", "module.net was left out"}));
 }
 
 BOOST_AUTO_TEST_CASE(count_matching_blocks) {
@@ -253,7 +257,7 @@ BOOST_AUTO_TEST_CASE(count_matching_blocks) {
              "resource \"aws_instance\": expected 3, found 2: aws_instance.web, aws_instance.db");
   BOOST_TEST(count_is(doc, data_sources(), 0).message() ==
              "data source: expected 0, found 1: data.aws_ami.x");
-  BOOST_TEST(count_is(doc, modules("nat"), 1).message() ==
+  BOOST_TEST(count_is(with_module(), modules("nat"), 1).message() ==
              "module \"nat\": expected 1, found 0; there is no module \"nat\"; did you mean "
              "module.net?");
 }

@@ -122,6 +122,8 @@ BOOST_AUTO_TEST_CASE(each_documented_guard_rejects_what_it_forbids) {
   TFPP_REJECTS(all(plan, planned_outputs("*_key"), with("sensitive", true)));
   TFPP_REJECTS(none(plan, creates("aws_iam_policy"), with("policy", too_wide)));
   TFPP_REJECTS(all(doc, resources("aws_*"), with("tags.Owner")));
+  TFPP_REJECTS(all(doc, resources("aws_*").without_modules(), with("tags.Owner")));
+  TFPP_REJECTS(none(doc, resources("aws_internet_gateway").without_modules()));
   TFPP_REJECTS(none(doc, resources(), with("vpc_security_group_ids", contains("sg-ssh"))));
   TFPP_REJECTS(
       none(plan, creates("aws_db_instance"), with("storage_encrypted", one_of(absent(), false))));
@@ -149,10 +151,8 @@ BOOST_AUTO_TEST_CASE(each_documented_guard_rejects_what_it_forbids) {
              "the guide shows the verdict of this mistaken guard");
   const Document bucket = Document().add(Resource("aws_s3_bucket", "a"));
   BOOST_TEST(none(bucket, resources("aws_s3_buckt")).undecided());
-  BOOST_TEST(none(bucket, resources("aws_s3_buckets")));
-  for (const char* typo :
-       {R"(none:resources("aws_s3_buckt"))", R"(none:resources("aws_s3_buckets"))"})
-    BOOST_TEST(documented.erase(typo) == 1U, "the guide shows which typos are noticed");
+  BOOST_TEST(documented.erase(R"(none:resources("aws_s3_buckt"))") == 1U,
+             "the guide shows that this typo is noticed");
   BOOST_TEST(documented == guards_in(tried), boost::test_tools::per_element());
 }
 

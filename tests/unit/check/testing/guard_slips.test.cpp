@@ -22,7 +22,7 @@ using tfpp_test::says;
 Loaded native(const std::string& text) { return load(text, {.name = "main.tf"}); }
 
 bool warns(const Verdict& verdict, const std::string& advice) {
-  return verdict && says(verdict.message(), {"warning:", advice});
+  return verdict.passed() && says(verdict.message(), {"warning:", advice});
 }
 
 const Plan& real_plan() {

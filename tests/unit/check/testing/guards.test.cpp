@@ -553,8 +553,8 @@ BOOST_AUTO_TEST_CASE(a_misspelled_key_cannot_tell_where_it_decides_the_verdict) 
   BOOST_TEST(says(none(doc, modules(), with("sorce", "a/b/c")).message(),
                   {"cannot tell", "did you mean source?"}));
   BOOST_TEST(all(doc, resources(), with("is_on", not_(true))).undecided());
-  BOOST_TEST(
-      none(doc.add(Resource("t_b", "b").set("is_on", false)), resources(), with("is_on", true)));
+  BOOST_TEST(none(doc.add(Resource("t_b", "b").set("is_on", false)), resources().without_modules(),
+                  with("is_on", true)));
 }
 
 BOOST_AUTO_TEST_CASE(a_guard_that_passes_says_only_what_it_did_not_search) {
@@ -569,8 +569,9 @@ BOOST_AUTO_TEST_CASE(a_guard_that_passes_says_only_what_it_did_not_search) {
   BOOST_TEST(remark("*", with("acl", "private")) == "there is no matching resource");
   BOOST_TEST(remark("*", with("acl", "public-*")) == "there is no matching resource");
   BOOST_TEST(says(remark("t_a.primary", with("acl")), {"nothing is selected"}));
-  doc.add(Module("vpc").source("a/b/c"));
-  BOOST_TEST(says(remark("*", with("acl", "private")), {"not searched", "module.vpc"}));
+  const Root root = Root("a").add(Module("vpc").source("a/b/c"));
+  BOOST_TEST(
+      says(none(root, resources().without_modules()).message(), {"not searched", "module.vpc"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_real_plan_doubts_an_unknown_argument_whose_source_is_missing_or_null) {

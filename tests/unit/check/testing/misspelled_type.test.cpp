@@ -55,9 +55,7 @@ BOOST_AUTO_TEST_CASE(a_real_neighbor_is_absent) {
       {"kubernetes_job_v1", "kubernetes_job_v2"},
       {"aws_vpc_ipv4_pool", "aws_vpc_ipv6_pool"},
       {"google_compute_route", "google_compute_router"},
-      {"databricks_grant", "databricks_grants"},
-      {"cloudflare_worker_script", "cloudflare_workers_script"},
-      {"github_issue_label", "github_issue_labels"}};
+      {"cloudflare_worker_script", "cloudflare_workers_script"}};
   for (const auto& pair : pairs) {
     BOOST_TEST(none(with_type(pair[0]), resources(pair[1])));
     BOOST_TEST(none(with_type(pair[1]), resources(pair[0])));

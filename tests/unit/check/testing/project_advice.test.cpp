@@ -59,8 +59,12 @@ BOOST_AUTO_TEST_CASE(advice_on_a_remote_module_still_tests_the_callers_blocks) {
   Project().add(app).save(folder.path());
   const LoadedDirectory saved = load_directory(folder.path() / "app");
   const auto guard = [](const auto& subject) { return count_is(subject, resources(), 2); };
-  expect_safe({{guard(saved), "pass *load_directory", guard(*saved)},
-               {guard(app), "pass its document", guard(app.document("main.tf.json"))}});
+  const auto advised = [](const auto& subject) {
+    return count_is(subject, resources().without_modules(), 2);
+  };
+  expect_safe({{guard(saved), ".without_modules()", advised(saved)},
+               {guard(*saved), ".without_modules()", advised(*saved)},
+               {guard(app), ".without_modules()", advised(app)}});
 }
 
 BOOST_AUTO_TEST_CASE(advice_on_an_offline_plan_finds_the_lost_resource) {

@@ -32,7 +32,7 @@ std::string matches(const std::string& body, const Expectation& expected) {
     BOOST_TEST(word_for(all(loaded, resources(), expected)) == word, body);
     BOOST_TEST(word_for(count_is(loaded, resources(), 1, expected)) == word, body);
     const Verdict opposite = none(loaded, resources(), expected);
-    BOOST_TEST(static_cast<bool>(opposite) == (word == "no"), body << ": " << opposite);
+    BOOST_TEST(opposite.passed() == (word == "no"), body << ": " << opposite);
     BOOST_TEST(opposite.undecided() == (word == "?"), body);
   }
   return word;
@@ -150,7 +150,7 @@ BOOST_AUTO_TEST_CASE(a_file_that_was_not_read_fails_every_predicate) {
     BOOST_TEST(verdict.undecided());
     BOOST_TEST(says(verdict.message(), {"main.tofu"}));
   }
-  BOOST_TEST(!static_cast<bool>(checks_clean(path)));
+  BOOST_TEST(!checks_clean(path).passed());
   BOOST_TEST(has_resource(load_directory(path, {.target = target(opentofu, "1.11")}), "t.x"));
 }
 
@@ -181,8 +181,8 @@ BOOST_AUTO_TEST_CASE(a_directory_includes_the_resources_of_its_local_modules) {
   BOOST_TEST(none(path, resources("u")));
   BOOST_TEST(none(path, variables()));
   BOOST_TEST(count_is(path, modules(), 2));
-  BOOST_TEST(count_is(*load_directory(path), resources(), 1));
-  BOOST_TEST(count_is(path / "main.tf", resources(), 1));
+  BOOST_TEST(count_is(*load_directory(path), resources().without_modules(), 1));
+  BOOST_TEST(count_is(path / "main.tf", resources().without_modules(), 1));
 }
 
 BOOST_AUTO_TEST_CASE(a_module_that_is_left_out_is_named) {
@@ -210,7 +210,7 @@ BOOST_AUTO_TEST_CASE(a_module_that_is_left_out_is_named) {
     BOOST_TEST(has_resource(path, "t"));
     BOOST_TEST(word_for(none(path, resources())) == "no");
     BOOST_TEST(none(path, outputs()));
-    BOOST_TEST(none(*load_directory(path), resources("u")));
+    BOOST_TEST(none(*load_directory(path), resources("u").without_modules()));
   }
   directory.write({{"main.tf", call("m", "./tofu")}});
   BOOST_TEST(has_resource(load_directory(path, {.target = target(opentofu, "1.11")}), "u.x"));

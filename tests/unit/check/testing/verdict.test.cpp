@@ -71,9 +71,7 @@ BOOST_AUTO_TEST_CASE(an_assertion_of_the_negation_fails_if_the_verdict_cannot_te
   BOOST_TEST(printed(!!Verdict(true, "it is")) == "");
   const AssertionResult result = !open;
   BOOST_TEST((!result.success && result.message == "it is unknown"));
-  // A program that prints a failure still does so.
-  const bool has_failed = !open;
-  BOOST_TEST(has_failed);
+  BOOST_CHECK_THROW(static_cast<void>(static_cast<bool>(!open)), Error);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

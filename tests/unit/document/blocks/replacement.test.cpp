@@ -53,15 +53,11 @@ BOOST_AUTO_TEST_CASE(a_required_provider_keeps_its_version) {
 
 BOOST_AUTO_TEST_CASE(a_setter_replaces_the_elements_of_a_loaded_block) {
   const ProviderReference west("aws", "west");
-  Document loaded =
-      load(written(Module("m").source("a/b/c").providers({{"aws", west}}),
-                   Terraform().required_provider("aws", {.source = "a/aws", .version = "1"}),
-                   built_in::Data("a").input(List{1})))
-          .value();
+  Document loaded = load(written(Module("m").source("a/b/c").providers({{"aws", west}}),
+                                 built_in::Data("a").input(List{1})))
+                        .value();
   BOOST_CHECK_NO_THROW(
       loaded.edit<Module>("module.m", [&](Module& m) { m.providers({{"google", west}}); }));
-  BOOST_CHECK_NO_THROW(loaded.edit<Terraform>(
-      "terraform", [](Terraform& t) { t.required_provider("aws", {.source = "b/aws"}); }));
   BOOST_CHECK_NO_THROW(
       loaded.edit<built_in::Data>("terraform_data.a", [](built_in::Data& d) { d.input(List{2}); }));
 }

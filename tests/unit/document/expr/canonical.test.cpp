@@ -68,7 +68,7 @@ class Grower {
       case 12:
         return sub().splat();
       case 13:
-        return sub().splat("a")[1].attr("v");
+        return sub().splat().attr("a")[1].attr("v");
       case 14:
         return fn::coalesce(sub(), expand(sub()));
       case 15:

@@ -181,7 +181,7 @@ BOOST_AUTO_TEST_CASE(an_emptied_optional_overrides_the_default_of_its_variable) 
   const VariableValues values = VariableValues::from(limits);
   BOOST_TEST(values.get("limit").json() == "null");
   BOOST_TEST(!values.get("other").exists());
-  gives(limits, "{}");
+  gives(limits, "{ limit = null }");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

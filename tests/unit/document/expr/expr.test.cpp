@@ -56,7 +56,7 @@ BOOST_AUTO_TEST_CASE(applies_splats) {
   const Expr x = expr("var.x");
   BOOST_TEST(to_native(x.splat()) == "var.x[*]");
   BOOST_TEST(to_native(x.splat("id")) == "var.x[*].id");
-  BOOST_TEST(to_native(x.splat("id")[0]) == "var.x[*].id[0]");
+  BOOST_TEST(to_native(x.splat().attr("id")[0]) == "var.x[*].id[0]");
   BOOST_CHECK_THROW(static_cast<void>(x.splat("a b")), Error);
 }
 

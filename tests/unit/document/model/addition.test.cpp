@@ -80,10 +80,9 @@ BOOST_AUTO_TEST_CASE(a_large_body_and_its_source_are_usable_after_a_move) {
   for (int i = 0; i < 100; ++i) body.set("a" + std::to_string(i), i);
   const Body moved = std::move(body).set("a7", "new");
   BOOST_TEST(moved.arguments().size() == 100U);
-  // NOLINTBEGIN(bugprone-use-after-move)
+  body = Body();
   for (int i = 0; i < 60; ++i) body.set("a" + std::to_string(i % 55), i);
   BOOST_TEST(body.arguments().size() == 55U);
-  // NOLINTEND(bugprone-use-after-move)
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -53,21 +53,21 @@ Resource thing() { return Resource("t", "a"); }
 
 Resource with_readers() {
   return thing().set("readers",
-                     comment_above("Who reads.", List{"a", comment_after("b", "audit")}));
+                     comment_above("Who reads.", List{"a", comment_next_to("audit", "b")}));
 }
 
 BOOST_AUTO_TEST_SUITE(commented)
 
 BOOST_AUTO_TEST_CASE(each_kind_of_item_takes_a_comment) {
   Document doc;
-  doc.add(Locals().set("size", comment_after(2, "two zones")))
+  doc.add(Locals().set("size", comment_next_to("two zones", 2)))
       .comment_here("Servers")
       .add(thing()
                .comment("The block.")
                .comment_after("{", "opens")
                .comment_here("checkov:skip=CKV_1:why")
                .set("ami", comment_above("Debian\n12", "ami-1"))
-               .set("ports", List{80, comment_after(443, "TLS")}.comment_here("8080,"))
+               .set("ports", List{80, comment_next_to("TLS", 443)}.comment_here("8080,"))
                .set("tags", {{"Name", comment_above("Shown.", "web")}})
                .comment_after("}", "closes"));
   BOOST_TEST(hcl(doc) == R"(locals {
@@ -97,7 +97,7 @@ resource "t" "a" { # opens
 }
 
 BOOST_AUTO_TEST_CASE(json_names_the_item_and_keeps_comments_out_of_maps) {
-  BOOST_TEST(json(with_readers().set("tags", {{"a b", comment_after(1, "one")}})) ==
+  BOOST_TEST(json(with_readers().set("tags", {{"a b", comment_next_to("one", 1)}})) ==
              R"({"resource":{"t":{"a":{"//":["readers: Who reads.","readers[1]: audit",)"
              R"("tags[\"a b\"]: one"],"readers":["a","b"],"tags":{"a b":1}}}}})");
 }
@@ -125,7 +125,7 @@ BOOST_AUTO_TEST_CASE(a_wrong_path_or_text_changes_nothing) {
     BOOST_CHECK_THROW(block.comment_after(path, "x"), Error);
   BOOST_CHECK_THROW(block.comment_above("\xff", "readers"), Error);
   BOOST_CHECK_THROW(block.comment_here("\xff"), Error);
-  BOOST_CHECK_THROW(block.set("a", comment_after(1, "\xff")), Error);
+  BOOST_CHECK_THROW(block.set("a", comment_next_to("\xff", 1)), Error);
   BOOST_TEST(json(block) == before);
 }
 
@@ -134,8 +134,8 @@ BOOST_AUTO_TEST_CASE(a_comment_is_no_part_of_a_value) {
   BOOST_TEST(
       diff(Document().add(plain), Document().add(with_readers()), {.comments = false}).empty());
   BOOST_TEST(with_readers().get("readers").size() == 2U);
-  BOOST_TEST((Value(List{comment_after(1, "x")}) == Value(List{1})));
-  BOOST_TEST(lines(thing().set("a", 1).set("b", comment_after(std::optional<int>(), "x"))) ==
+  BOOST_TEST((Value(List{comment_next_to("x", 1)}) == Value(List{1})));
+  BOOST_TEST(lines(thing().set("a", 1).set("b", comment_next_to("x", std::optional<int>()))) ==
              "a = 1\n");
 }
 
@@ -152,7 +152,7 @@ BOOST_AUTO_TEST_CASE(comments_follow_their_items_through_set_and_erase) {
 BOOST_AUTO_TEST_CASE(a_large_body_finds_its_commented_arguments) {
   Locals locals;
   for (int i = 0; i < 100; ++i)
-    locals.set("a" + std::to_string(i), comment_above("c", List{comment_after(i, "d")}));
+    locals.set("a" + std::to_string(i), comment_above("c", List{comment_next_to("d", i)}));
   locals.set("a50", var("x")).set("a99", 7);
   BOOST_TEST(locals.arguments().size() == 100U);
   BOOST_TEST(lines(locals).find("]\n# c\n# d\na50 = var.x\n# c\na51 = [") != std::string::npos);
@@ -161,8 +161,8 @@ BOOST_AUTO_TEST_CASE(a_large_body_finds_its_commented_arguments) {
 
 BOOST_AUTO_TEST_CASE(a_built_list_or_object_keeps_its_comments) {
   List<> list;
-  list.comment_here("First.").add(List{1}.comment_here("2,")).add(comment_after(3, "three"));
-  Object object{{"a", comment_after(1, "one")}};
+  list.comment_here("First.").add(List{1}.comment_here("2,")).add(comment_next_to("three", 3));
+  Object object{{"a", comment_next_to("one", 1)}};
   object.set("b", comment_above("Two.", 2)).set("a", 5);
   BOOST_TEST(
       lines(thing().set("l", list).set("o", object).set("n", List{List{1}.comment_here("x")})) ==
@@ -190,18 +190,18 @@ n = [
 
 BOOST_AUTO_TEST_CASE(merging_keeps_the_comments_of_both_sides) {
   BOOST_TEST(lines(thing()
-                       .set("tags", {{"a", comment_after(1, "one")}})
-                       .merge("tags", {{"b", comment_after(2, "two")}})) ==
+                       .set("tags", {{"a", comment_next_to("one", 1)}})
+                       .merge("tags", {{"b", comment_next_to("two", 2)}})) ==
              "tags = {\n  a = 1 # one\n  b = 2 # two\n}\n");
   BOOST_TEST(lines(thing()
                        .set("tags", comment_above("Shared.", var("tags")))
-                       .merge("tags", {{"b", comment_after(2, "two")}})) ==
+                       .merge("tags", {{"b", comment_next_to("two", 2)}})) ==
              "# Shared.\n# two\ntags = merge(var.tags, { b = 2 })\n");
 
   Document into;
   into.add(Locals().set("a", 1));
   Document from;
-  from.add(Locals().set("a", comment_above("Twice.", 2)).set("b", comment_after(3, "once")));
+  from.add(Locals().set("a", comment_above("Twice.", 2)).set("b", comment_next_to("once", 3)));
   from.add(thing()).comment_here("Between.").add(Resource("t", "b"));
   BOOST_TEST(merge(into, from).size() == 1U);
   BOOST_TEST(hcl(into) ==
@@ -211,7 +211,7 @@ BOOST_AUTO_TEST_CASE(merging_keeps_the_comments_of_both_sides) {
 
 BOOST_AUTO_TEST_CASE(a_local_value_takes_its_comment_to_a_new_name_or_file) {
   Document doc;
-  Scope(doc, "blue").add(Locals().set("a", 1).set("b", comment_after(2, "two")));
+  Scope(doc, "blue").add(Locals().set("a", 1).set("b", comment_next_to("two", 2)));
   BOOST_TEST(hcl(doc) == "locals {\n  blue_a = 1\n  blue_b = 2 # two\n}\n");
   doc.rename("local.blue_b", "local.c");
   BOOST_TEST(to_json(doc).find(R"("//": "c: two")") != std::string::npos, to_json(doc));
@@ -222,18 +222,19 @@ BOOST_AUTO_TEST_CASE(a_local_value_takes_its_comment_to_a_new_name_or_file) {
 }
 
 BOOST_AUTO_TEST_CASE(sorting_moves_comments_with_their_items) {
-  BOOST_TEST(lines(thing()
-                       .set("z", comment_after(1, "last"))
-                       .set("m", {{"y", comment_after(1, "why")}, {"x", comment_above("Ex.", 2)}}),
-                   {.order = Order::sorted}) ==
-             "m = {\n  # Ex.\n  x = 2\n  y = 1 # why\n}\nz = 1 # last\n");
+  BOOST_TEST(
+      lines(thing()
+                .set("z", comment_next_to("last", 1))
+                .set("m", {{"y", comment_next_to("why", 1)}, {"x", comment_above("Ex.", 2)}}),
+            {.order = Order::sorted}) ==
+      "m = {\n  # Ex.\n  x = 2\n  y = 1 # why\n}\nz = 1 # last\n");
 }
 
 BOOST_AUTO_TEST_CASE(conforming_moves_comments_between_blocks_and_values) {
   const Document doc = Document().add(
       Resource("shapes_server", "a")
-          .block("ingress", Body().comment_here("Alone.").set("port", comment_after(80, "HTTP")))
-          .set("disk", List{comment_above("Logs.", {{"size", comment_after(1, "GB")}})}));
+          .block("ingress", Body().comment_here("Alone.").set("port", comment_next_to("HTTP", 80)))
+          .set("disk", List{comment_above("Logs.", {{"size", comment_next_to("GB", 1)}})}));
   BOOST_TEST(hcl(conform(doc, shapes())) == R"(resource "shapes_server" "a" {
   ingress = [
     {
@@ -253,8 +254,8 @@ BOOST_AUTO_TEST_CASE(conforming_moves_comments_between_blocks_and_values) {
 
 BOOST_AUTO_TEST_CASE(editing_blocks_in_a_value_keeps_its_comments) {
   Resource block =
-      thing().set("rule", List{Object{{"a", 1}}, Object{{"a", comment_after(2, "two")}}});
-  block.edit_blocks("rule", [](Body& body) { body.set("b", comment_after(0, "new")); });
+      thing().set("rule", List{Object{{"a", 1}}, Object{{"a", comment_next_to("two", 2)}}});
+  block.edit_blocks("rule", [](Body& body) { body.set("b", comment_next_to("new", 0)); });
   BOOST_TEST(json(block) ==
              R"({"resource":{"t":{"a":{"//":["rule[0].b: new","rule[1].a: two","rule[1].b: new"],)"
              R"("rule":[{"a":1,"b":0},{"a":2,"b":0}]}}}})");
@@ -262,7 +263,7 @@ BOOST_AUTO_TEST_CASE(editing_blocks_in_a_value_keeps_its_comments) {
 
 BOOST_AUTO_TEST_CASE(a_comment_in_a_call_is_part_of_the_expression) {
   BOOST_TEST(lines(thing().set("a", fn::concat(comment_above("Ours.", var("x")),
-                                               List{comment_after("b", "audit")}))) ==
+                                               List{comment_next_to("audit", "b")}))) ==
              R"(a = concat(
   # Ours.
   var.x,
@@ -271,12 +272,12 @@ BOOST_AUTO_TEST_CASE(a_comment_in_a_call_is_part_of_the_expression) {
   ],
 )
 )");
-  BOOST_TEST(lines(thing().set("a", tmpl("n{}", fn::max(comment_after(1, "one"))))) ==
+  BOOST_TEST(lines(thing().set("a", tmpl("n{}", fn::max(comment_next_to("one", 1))))) ==
              "a = \"n${max(\n  1, # one\n)}\"\n");
 }
 
 BOOST_AUTO_TEST_CASE(a_comment_on_an_operand_is_written_in_parentheses) {
-  BOOST_TEST(lines(thing().set("a", var("x") * comment_after(var("y") + 1, "one spare"))) ==
+  BOOST_TEST(lines(thing().set("a", var("x") * comment_next_to("one spare", var("y") + 1))) ==
              "a = var.x * (\n  var.y + 1 # one spare\n)\n");
   BOOST_TEST(lines(thing().set("a", cond(var("x"), comment_above("Set by CI.", "y"), 1))) ==
              "a = var.x ? (\n  # Set by CI.\n  \"y\"\n) : 1\n");
@@ -285,7 +286,7 @@ BOOST_AUTO_TEST_CASE(a_comment_on_an_operand_is_written_in_parentheses) {
 BOOST_AUTO_TEST_CASE(each_part_of_an_expression_keeps_its_comment) {
   int count = 0;
   const auto note = [&](const auto& value) {
-    return comment_after(value, "note " + std::to_string(++count) + ".");
+    return comment_next_to("note " + std::to_string(++count) + ".", value);
   };
   const Expr on = var("on");
   const Expr all = var("all");
@@ -308,7 +309,7 @@ BOOST_AUTO_TEST_CASE(an_index_or_a_part_of_a_template_rejects_a_comment) {
   const auto names_the_remedy = [](const Error& error) {
     return std::string_view(error.what()).contains("on the whole");
   };
-  const auto key = comment_after("k", "why");
+  const auto key = comment_next_to("why", "k");
   BOOST_CHECK_EXCEPTION((void)var("x")[key], Error, names_the_remedy);
   BOOST_CHECK_EXCEPTION((void)thing().for_each(var("x"))[key], Error, names_the_remedy);
   BOOST_CHECK_EXCEPTION((void)tmpl("n{}", key), Error, names_the_remedy);
@@ -327,7 +328,7 @@ BOOST_AUTO_TEST_CASE(an_entry_without_comments_holds_the_plain_expressions) {
 
 BOOST_AUTO_TEST_CASE(a_variable_file_has_comments_too) {
   VariableValues values;
-  values.set("a", comment_after(1, "one")).comment_here("b = 2");
+  values.set("a", comment_next_to("one", 1)).comment_here("b = 2");
   BOOST_TEST(to_hcl(values) == "a = 1 # one\n\n# b = 2\n");
   BOOST_TEST(to_json(values, {.layout = Layout::compact}) == R"({"//":["a: one","b = 2"],"a":1})");
 }
@@ -339,7 +340,7 @@ BOOST_AUTO_TEST_CASE(a_loaded_file_gets_new_comments_and_keeps_its_own) {
   };
   Document doc = native(file(""));
   doc.edit<Resource>("t.a",
-                     [](Resource& block) { block.set("l", List{comment_after(0, "zero"), 1}); });
+                     [](Resource& block) { block.set("l", List{comment_next_to("zero", 0), 1}); });
   BOOST_TEST(to_hcl(doc, {.layout = Layout::as_loaded}) == file("    0, # zero\n"));
 }
 
@@ -361,10 +362,10 @@ BOOST_AUTO_TEST_CASE(any_text_stays_a_comment, *random_test()) {
         thing()
             .comment_after("{", text())
             .comment_here(text())
-            .set("a", comment_after(1, text()))
-            .set("b", List{comment_above(text(), {{"k", comment_after(2, text())}})}.comment_here(
+            .set("a", comment_next_to(text(), 1))
+            .set("b", List{comment_above(text(), {{"k", comment_next_to(text(), 2)}})}.comment_here(
                           text()))
-            .set("c", fn::max(comment_after(1, text()), comment_above(text(), 2)))
+            .set("c", fn::max(comment_next_to(text(), 1), comment_above(text(), 2)))
             .comment_after("}", text()));
     return doc.comment_here(text());
   };

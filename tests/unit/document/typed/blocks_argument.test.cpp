@@ -41,12 +41,12 @@ BOOST_AUTO_TEST_CASE(other_blocks_are_added) {
 
 BOOST_AUTO_TEST_CASE(typed_values_and_blocks_take_comments) {
   BOOST_TEST(
-      body_of(Server("a", {.name = comment_after("n", "short")})
-                  .zones({"x", comment_after("y", "spare")})
+      body_of(Server("a", {.name = comment_next_to("short", "n")})
+                  .zones({"x", comment_next_to("spare", "y")})
                   .tags({{"k", comment_above("Key.", "v")}})
-                  .ingress([](auto& rule) { rule.port(comment_after(80, "HTTP")); })
+                  .ingress([](auto& rule) { rule.port(comment_next_to("HTTP", 80)); })
                   .comment_here("Alone.")
-                  .disk([](auto& disk) { disk.size(comment_after(2, "GB")); })) ==
+                  .disk([](auto& disk) { disk.size(comment_next_to("GB", 2)); })) ==
       R"("//":["name: short","zones[1]: spare","tags.k: Key.","ingress[0].port: HTTP","Alone."],)"
       R"("name":"n","zones":["x","y"],"tags":{"k":"v"},"ingress":[{"port":80,"self":null}],)"
       R"("disk":{"//":"size: GB","size":2})");

@@ -290,16 +290,15 @@ BOOST_AUTO_TEST_CASE(nested_blocks_are_the_same_built_and_loaded) {
   BOOST_TEST(web.blocks("ebs_block_device")[0].arguments().size() == 1U);
   BOOST_TEST(web.blocks("ebs_block_device")[1].block("inner").get("deep").as_bool());
   BOOST_TEST(web.block("one").get("x").as_int() == 1);
-  BOOST_TEST(web.blocks("texts").empty());
+  BOOST_TEST(web.static_blocks("texts").empty());
   BOOST_TEST(web.blocks("none").empty());
   BOOST_TEST(web.blocks("parts").size() == 1U);
   BOOST_TEST(web.block("parts").arguments().size() == 2U);
   BOOST_TEST((web.block("one").copy<Body>() == Body{{"x", 1}}));
   // An argument can be a block only in a body defined by a provider.
-  BOOST_TEST(loaded(R"({"module": {"m": {"source": "./m", "x": {"y": 1}}}})")
-                 .at("module.m")
-                 .blocks("x")
-                 .empty());
+  const Document call = loaded(R"({"module": {"m": {"source": "./m", "x": {"y": 1}}}})");
+  BOOST_TEST(call.at("module.m").static_blocks("x").empty());
+  BOOST_TEST(rejects([&] { return call.at("module.m").blocks("x"); }, {R"(get("x"))"}));
 }
 
 BOOST_AUTO_TEST_CASE(copies_a_block_into_its_class) {

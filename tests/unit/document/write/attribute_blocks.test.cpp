@@ -121,7 +121,7 @@ BOOST_AUTO_TEST_CASE(the_loader_reads_the_form_back_as_blocks) {
     BOOST_TEST(to_json(loaded, options) == text);
     BOOST_TEST(to_json(loaded, {.layout = Layout::as_loaded}) == text);
     BOOST_TEST(to_hcl(loaded, {.order = Order::sorted}) == to_hcl(built, {.order = Order::sorted}));
-    BOOST_TEST(loaded.at("aws_security_group.web").blocks("ingress").size() == 2U);
+    BOOST_TEST(loaded.at("aws_security_group.web").static_blocks("ingress").size() == 2U);
   }
 }
 

@@ -87,13 +87,13 @@ BOOST_AUTO_TEST_CASE(a_map_in_a_rule_stays_a_map) {
 
 BOOST_AUTO_TEST_CASE(comments_in_data_stay_with_their_items) {
   const List<> ranges{"a", comment_above("office", "b")};
-  const Object rule{{"from_port", comment_after(22, "SSH")}, {"cidr_blocks", ranges}};
+  const Object rule{{"from_port", comment_next_to("SSH", 22)}, {"cidr_blocks", ranges}};
   check_same_texts(group().set("ingress", List{Object{{"to_port", 1}}, comment_above("why", rule)}),
                    group()
                        .block("ingress", {{"to_port", 1}})
                        .block("ingress", Body()
                                              .comment("why")
-                                             .set("from_port", comment_after(22, "SSH"))
+                                             .set("from_port", comment_next_to("SSH", 22))
                                              .set("cidr_blocks", ranges)));
 }
 

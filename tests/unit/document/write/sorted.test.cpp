@@ -29,7 +29,7 @@ Resource shuffled_group(Random& random, const std::string& name) {
   Resource group("aws_security_group", name);
   Object tags;
   for (const std::string& key : shuffled<std::string>(random, {"a", "a b", "b"}))
-    tags.set(key, comment_after(1, "on " + key));
+    tags.set(key, comment_next_to("on " + key, 1));
   for (const std::string& item :
        shuffled<std::string>(random, {"ingress", "egress", "timeouts", "rule", "tags", "labels"})) {
     if (item == "tags" || item == "labels") {
@@ -83,11 +83,11 @@ BOOST_AUTO_TEST_CASE(blocks_go_by_alias_address_or_first_name) {
 
 BOOST_AUTO_TEST_CASE(comments_in_json_are_in_the_order_of_their_items) {
   List list;
-  for (int i = 0; i < 11; ++i) list.add(comment_after(i, "x"));
-  const Document doc =
-      Document().add(Locals()
-                         .set("b", comment_after(list, "last"))
-                         .set("a", {{"z", comment_above("x", 1)}, {"y y", comment_after(1, "x")}}));
+  for (int i = 0; i < 11; ++i) list.add(comment_next_to("x", i));
+  const Document doc = Document().add(
+      Locals()
+          .set("b", comment_next_to("last", list))
+          .set("a", {{"z", comment_above("x", 1)}, {"y y", comment_next_to("x", 1)}}));
   BOOST_TEST(says(to_json(doc, {.order = Order::sorted}),
                   {"y y", "a.z: x", "b[2]: x", "b[10]: x", "b: last"}));
 }

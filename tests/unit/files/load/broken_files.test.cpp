@@ -8,6 +8,7 @@
 
 #include <array>
 #include <filesystem>
+#include <format>
 #include <string>
 
 namespace broken_files_tests {
@@ -64,7 +65,7 @@ BOOST_AUTO_TEST_CASE(value_returns_the_document_or_throws_the_diagnostics) {
 
 BOOST_AUTO_TEST_CASE(what_was_read_can_be_printed_but_replaces_no_file) {
   const Document document = broken_files[0].read();
-  BOOST_TEST(says(to_json(document), {"web", "input"}));
+  BOOST_TEST(says(std::format("{}", document), {"did not load", "web", "input"}));
   const ScratchDirectory folder;
   folder.write({{"main.tf.json", "{}"}});
   const auto path = folder.path() / "main.tf.json";

@@ -50,9 +50,9 @@ constexpr const char* by_hand = R"(resource "t" "a" {
 
 Resource built_as(const std::string& name) {
   return Resource("t", name)
-      .set("other", comment_after(1, "why"))
+      .set("other", comment_next_to("why", 1))
       .count(1)
-      .set("input", comment_above("about\nmore", List{comment_after("x", "first"), "y"}));
+      .set("input", comment_above("about\nmore", List{comment_next_to("first", "x"), "y"}));
 }
 
 BOOST_AUTO_TEST_SUITE(loaded_comments)
@@ -106,7 +106,7 @@ BOOST_AUTO_TEST_CASE(a_job_leaves_the_same_file_on_its_second_run) {
         doc.edit<Resource>("t.a", [](Resource& a) {
           a.erase_comments("Run")
               .comment("Run nightly.")
-              .set("other", comment_after(2, "by the job"));
+              .set("other", comment_next_to("by the job", 2));
         });
         return syntax == Syntax::json ? to_json(doc, {.layout = layout})
                                       : to_hcl(doc, {.layout = layout});
@@ -122,7 +122,7 @@ BOOST_AUTO_TEST_CASE(a_job_leaves_the_same_file_on_its_second_run) {
 BOOST_AUTO_TEST_CASE(no_edit_gives_an_object_a_second_comment_key) {
   Document doc = *load(R"({"//":{"stack":1},"resource":{"t":{"a":{"b":1,"//":"Orders."}}}})");
   doc.comment("Edited.").edit<Resource>("t.a",
-                                        [](Resource& a) { a.set("b", comment_after(2, "May")); });
+                                        [](Resource& a) { a.set("b", comment_next_to("May", 2)); });
   BOOST_TEST(
       to_json(doc, {.layout = Layout::as_loaded}) ==
       R"({"//":[{"stack":1},"Edited."],"resource":{"t":{"a":{"b":2,"//":["b: May","Orders."]}}}})");
@@ -196,7 +196,7 @@ BOOST_AUTO_TEST_CASE(a_large_body_keeps_its_items_when_they_change_in_size) {
   for (int i = 0; i < 120; ++i) {
     const std::string name = "k" + std::to_string(i);
     edited.set(name, "medium");
-    direct.set(name, comment_above(name, List{comment_after(i, "x")}));
+    direct.set(name, comment_above(name, List{comment_next_to("x", i)}));
     for (Resource* const block : {&edited, &direct})
       if (i % 50 == 9) block->block("b" + name, {});
   }

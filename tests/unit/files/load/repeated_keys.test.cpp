@@ -40,7 +40,7 @@ BOOST_AUTO_TEST_CASE(guards_plans_and_comparisons_see_every_block) {
     BOOST_TEST_INFO_SCOPE(body);
     const Document doc = with_body(body);
     BOOST_TEST(!none(doc, resources(), off));
-    BOOST_TEST(!static_cast<bool>(all(doc, resources(), with("disk.on", true))));
+    BOOST_TEST(!all(doc, resources(), with("disk.on", true)).passed());
     BOOST_TEST(creates(plan_offline(doc), "t_r", off, with("disk[0].on", true)));
     BOOST_TEST(diff(doc, with_body(in_one_array)).empty());
     BOOST_TEST(doc.at("t_r.a").blocks("disk").size() == 2U);

@@ -52,9 +52,8 @@ const std::string& loaded_text(const Document& document) {
 }
 
 std::string written(const Document& document) {
-  const bool is_json = detail::DocumentAccess::source(document).syntax == Syntax::json;
-  const WriteOptions options{.layout = Layout::as_loaded};
-  return is_json ? to_json(document, options) : to_hcl(document, options);
+  const Syntax syntax = detail::DocumentAccess::source(document).syntax;
+  return detail::text_in_syntax(document, {.layout = Layout::as_loaded}, syntax);
 }
 
 /// Returns a copy that is always rewritten and loaded again.

@@ -143,7 +143,7 @@ BOOST_AUTO_TEST_CASE(renaming_in_a_test_file_changes_the_references_to_the_teste
     return text(name).replace(text(name).find('@'), 1, name);
   };
   Document tests = *load(named("db"), {.name = "a.tftest.hcl"});
-  BOOST_CHECK_THROW(tests.rename("t.db", "t.x", {.moved = true}), Error);
+  BOOST_TEST(Document(tests).rename("t.db", "t.x", {.moved = true}).size() == tests.size());
   BOOST_CHECK_THROW(tests.rename("t.db", "u.x", {.moved = false}), Error);
   BOOST_CHECK_THROW(tests.rename("var.a", "var.b"), Error);
   BOOST_CHECK_THROW(tests.rename("run.gone", "run.b"), Error);

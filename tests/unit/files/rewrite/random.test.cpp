@@ -223,9 +223,9 @@ BOOST_AUTO_TEST_SUITE(rewrite_random)
 
 BOOST_AUTO_TEST_CASE(reproduces_unchanged_files_byte_for_byte) {
   for (const File& file : all_files()) {
-    const Loaded loaded = load(file.text, {.name = file.path});
-    BOOST_TEST((to_json(loaded.partial(), {.layout = Layout::as_loaded}) == file.text), file.path);
-    BOOST_TEST((rewrite(file.text, loaded.partial(), {.name = file.path}) == file.text), file.path);
+    const Document loaded = what_loads(file.text, {.name = file.path});
+    BOOST_TEST((to_json(loaded, {.layout = Layout::as_loaded}) == file.text), file.path);
+    BOOST_TEST((rewrite(file.text, loaded, {.name = file.path}) == file.text), file.path);
   }
 }
 
@@ -252,8 +252,8 @@ BOOST_AUTO_TEST_CASE(one_change_touches_only_its_own_lines, *tfpp_test::random_t
       const std::string rewritten = rewrite(file.text, edited, options);
       const auto [removed, added] = changed_lines(file.text, kept);
       const bool is_small = removed <= change.removed_lines && added <= change.added_lines;
-      const bool is_fine = is_same(load(kept, options).partial(), edited) &&
-                           is_same(load(rewritten, options).partial(), edited);
+      const bool is_fine = is_same(what_loads(kept, options), edited) &&
+                           is_same(what_loads(rewritten, options), edited);
       BOOST_TEST((is_fine && is_small),
                  "TFPP_TEST_SEED=" << test_seed() << ' ' << file.path << ": " << change.what << ", "
                                    << (is_fine ? "is as it should be" : "means something else")
@@ -281,8 +281,8 @@ BOOST_AUTO_TEST_CASE(many_changes_produce_the_intended_document, *tfpp_test::ran
       const Document edited = edited_document(file.text, text, options);
       const std::string kept = to_json(edited, {.layout = Layout::as_loaded});
       const std::string rewritten = rewrite(file.text, edited, options);
-      BOOST_TEST((means_same(load(kept, options).partial(), edited) &&
-                  means_same(load(rewritten, options).partial(), edited)),
+      BOOST_TEST((means_same(what_loads(kept, options), edited) &&
+                  means_same(what_loads(rewritten, options), edited)),
                  "TFPP_TEST_SEED=" << test_seed() << ' ' << file.path << '\n'
                                    << text << "\nbecame\n"
                                    << kept << "\nand\n"
@@ -301,9 +301,9 @@ BOOST_AUTO_TEST_CASE(any_document_takes_the_layout_of_any_text, *tfpp_test::rand
         layout.text.size() + content.text.size() > 50000)
       continue;
     const LoadOptions options{.name = content.path};
-    const Loaded document = load(content.text, options);
-    const std::string text = rewrite(layout.text, document.partial(), options);
-    BOOST_TEST(means_same(load(text, options).partial(), document.partial()),
+    const Document document = what_loads(content.text, options);
+    const std::string text = rewrite(layout.text, document, options);
+    BOOST_TEST(means_same(what_loads(text, options), document),
                "TFPP_TEST_SEED=" << test_seed() << ' ' << content.path << " in the layout of "
                                  << layout.path << "\n"
                                  << text);

@@ -31,9 +31,9 @@ BOOST_AUTO_TEST_CASE(the_loader_tells_blocks_from_arguments_and_comments_from_da
       R"("tags":{"//":"data"},"boot":{"//":"${ note"},"setting":{"k":{}},"ingress":[{"port":1}])"));
   const BlockView block = doc.at("shapes_server.a");
   BOOST_TEST(block.blocks().size() == 2U);
-  BOOST_TEST(block.blocks("tags").empty());
+  BOOST_TEST(block.static_blocks("tags").empty());
   BOOST_TEST(block.get("tags")["//"].as_string() == "data");
-  BOOST_TEST(!block.get("boot"));
+  BOOST_TEST(!block.argument("boot").exists());
   BOOST_TEST(block.block("boot").comments().at(0) == "${ note");
   BOOST_TEST(block.block("setting").label(0) == "k");
   BOOST_TEST(block.blocks("ingress").size() == 1U);

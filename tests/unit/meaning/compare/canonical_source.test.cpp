@@ -12,7 +12,7 @@ namespace compare_canonical_source_tests {
 using namespace tfpp;
 
 Document requiring(std::string_view source) {
-  return Document().add(Terraform().required_provider("x", {.source = source}));
+  return Document().add(Terraform().required_provider("x", {.source = std::string(source)}));
 }
 
 BOOST_AUTO_TEST_SUITE(compare_canonical_source)

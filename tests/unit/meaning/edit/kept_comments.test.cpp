@@ -112,7 +112,7 @@ BOOST_AUTO_TEST_CASE(set_arguments_keeps_the_comments_of_ordinary_and_inner_bloc
 BOOST_AUTO_TEST_CASE(a_comment_in_the_data_replaces_the_old_one) {
   Document doc = from_hcl(server);
   doc.for_each<Resource>("*", [](Resource& block) {
-    block.set_arguments({{"disk", List{Object{{"size", comment_after(1, "TB")}}, Object()}}});
+    block.set_arguments({{"disk", List{Object{{"size", comment_next_to("TB", 1)}}, Object()}}});
   });
   BOOST_TEST(says(as_loaded(doc), {"# Logs.", "size = 1 # TB\n"}));
 }
@@ -128,7 +128,7 @@ BOOST_AUTO_TEST_CASE(edit_blocks_keeps_the_comments_of_equal_objects) {
   const Object rule{{"port", 1}};
   Resource block("x_y", "a");
   block.set_arguments(
-      {{"rule", List{comment_after(rule, "first"), comment_after(rule, "second")}}});
+      {{"rule", List{comment_next_to("first", rule), comment_next_to("second", rule)}}});
   int port = 2;
   block.edit_blocks("rule", [&](Body& body) { body.set("port", port--); });
   BOOST_TEST(says(to_hcl(Document().add(block)), {"port = 2", "first", "port = 1", "second"}));

@@ -200,7 +200,7 @@ BOOST_AUTO_TEST_CASE(accepts_the_reported_paths_of_native_syntax) {
 
 BOOST_AUTO_TEST_CASE(only_a_single_nested_block_needs_no_index) {
   Resource web = thing().block("b", {{"a", 1}}).set_in("b.c.d", 2).set_in("b.a", std::nullopt);
-  web.block("b", {{"a", 3}}).set_in("b[1].a", comment_after(4, "why"));
+  web.block("b", {{"a", 3}}).set_in("b[1].a", comment_next_to("why", 4));
   BOOST_CHECK_THROW(web.set_in("b.a", 5), Error);
   BOOST_CHECK_THROW(web.set_in("b[0]", 5), Error);
   BOOST_TEST(items(web) == R"({"b":[{"c":{"d":2}},{"//":"a: why","a":4}]})");

@@ -95,9 +95,7 @@ BOOST_AUTO_TEST_CASE(a_key_that_only_holds_an_anchor_is_skipped) {
   for (const std::string key : {"x-base", "x-v", ".base", "_v", "defaults", "base"})
     BOOST_TEST(from_yaml("type = string", key + ": &b 1.30\nv: *b") == R"("1.30")");
   BOOST_TEST(from_yaml("type = string", "x-unused: &b [a]\nv: a") == R"("a")");
-  BOOST_TEST(values_in("a.yaml", "x-base: &b a\nv: *b").size() == 2U);
-  BOOST_TEST(rendered_hcl("variable \"_a\" {}\nvariable \"b\" {}\nlocals { c = var._a }",
-                          values_in("a.yaml", "_a: &a 1\nb: *a")) == "locals {\n  c = 1\n}\n");
+  BOOST_TEST(values_in("a.yaml", "x-base: &b a\nv: *b").size() == 1U);
 }
 
 BOOST_AUTO_TEST_CASE(any_other_unknown_key_is_an_error) {

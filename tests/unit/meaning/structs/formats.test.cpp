@@ -249,11 +249,10 @@ BOOST_AUTO_TEST_CASE(other_forms_of_a_table_are_read) {
 
 BOOST_AUTO_TEST_CASE(a_wrong_column_is_reported_once) {
   const std::string found = problems("a.csv", "name,acount_id,size\na,1,x\n,2,\n");
-  BOOST_TEST(says(
-      found, {"a.csv:1: unknown column \"acount_id\"; did you mean \"account_id\"?",
-              "a.csv:1: the required column \"account_id\"", "a.csv:2: [0].size: expected a number",
-              "a.csv:3: [1]: the required cell \"name\" is empty"}));
-  BOOST_TEST(found.find("required column") == found.rfind("required column"));
+  BOOST_TEST(says(found, {"a.csv:1: unknown column \"acount_id\"; did you mean \"account_id\"?",
+                          "a.csv:2: [0].size: expected a number",
+                          "a.csv:3: [1]: the required cell \"name\" is empty"}));
+  BOOST_TEST(!found.contains("required column"));
 }
 
 struct Grant {

@@ -37,7 +37,7 @@ Plan plan_with(const std::string& input, const OfflineOptions& options = {},
 }
 
 std::string outcome(const Verdict& verdict) {
-  return verdict ? "passes" : verdict.undecided() ? "cannot tell" : "fails";
+  return verdict.passed() ? "passes" : verdict.undecided() ? "cannot tell" : "fails";
 }
 
 Verdict has_no_star(const Plan& plan) {

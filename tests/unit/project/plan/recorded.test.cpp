@@ -126,7 +126,7 @@ BOOST_AUTO_TEST_CASE(targeting_is_noticed_by_what_the_plan_lacks) {
     const Plan plan = recorded("opentofu-1.11", name);
     BOOST_TEST_REQUIRE(plan.ok, name);
     BOOST_TEST(!plan.is_complete, name);
-    BOOST_TEST(!static_cast<bool>(is_no_op(plan)), name);
+    BOOST_TEST(!is_no_op(plan).passed(), name);
     BOOST_TEST(none(plan, creates("other")).undecided(), name);
   }
 }

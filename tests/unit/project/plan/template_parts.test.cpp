@@ -118,7 +118,7 @@ BOOST_AUTO_TEST_CASE(a_sensitive_part_stays_hidden) {
     for (const Matcher& matcher : {Matcher("x"), json_text(List{})}) {
       const Verdict verdict =
           creates(plan_of(with_input(value)), "terraform_data.b", with("input", matcher));
-      BOOST_TEST((!verdict && !verdict.message().contains("quince")), verdict);
+      BOOST_TEST((!verdict.passed() && !verdict.message().contains("quince")), verdict);
     }
   }
 }

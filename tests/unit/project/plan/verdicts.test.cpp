@@ -278,8 +278,8 @@ BOOST_AUTO_TEST_CASE(deep_chains_of_deep_values_fit_a_small_stack) {
   text += '}';
   const auto plan = [](void* shared) -> void* {
     std::string& own = *static_cast<std::string*>(shared);
-    own =
-        creates(plan_of(own), "terraform_data.r", with("input", Object{})) ? "known" : "not known";
+    own = creates(plan_of(own), "terraform_data.r", with("input", Object{})).passed() ? "known"
+                                                                                      : "not known";
     return nullptr;
   };
   pthread_attr_t attributes;

@@ -52,7 +52,7 @@ struct Versions {
   /// Returns the message of the guard if it fails.
   [[nodiscard]] std::string complaint(const Selector& selector = resources()) const {
     const Verdict verdict = keeps_addresses(before.path(), after.path(), selector);
-    return verdict ? "" : brief(verdict.message());
+    return verdict.passed() ? "" : brief(verdict.message());
   }
   ScratchDirectory before{};
   ScratchDirectory after{};

@@ -349,8 +349,7 @@ BOOST_AUTO_TEST_CASE(a_guard_takes_only_hand_written_files_from_a_saved_version)
                              : Project().add(root).file(path, text);
     with.save(out.path());
     BOOST_TEST(testing::keeps_addresses(out.path() / "a", with), path);
-    BOOST_TEST(!static_cast<bool>(testing::keeps_addresses(out.path() / "a", Project().add(root))),
-               path);
+    BOOST_TEST(!testing::keeps_addresses(out.path() / "a", Project().add(root)).passed(), path);
   }
 }
 

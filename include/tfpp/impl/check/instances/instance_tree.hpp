@@ -208,7 +208,7 @@ class InstanceTree {
 
   /// Returns the value of an output with its declared type and marks.
   virtual Traced exported(const Site& site) {
-    const ValueReader source = site.block.get("value");
+    const ValueReader source = site.block.argument("value");
     Traced given = evaluate(site, source);
     const EvaluatedValue value = with_marks(given.value, declared_marks(site.block));
     const Converted result = typed(site, value);
@@ -256,7 +256,7 @@ class InstanceTree {
       given = evaluate(call->site(site.module->index), argument);
     }
     const Binding binding = binding_of(site.block, given ? &given->value : nullptr);
-    if (binding == Binding::by_default) return evaluate(site, site.block.get("default"));
+    if (binding == Binding::by_default) return evaluate(site, site.block.argument("default"));
     if (binding != Binding::refused_null) return given ? *std::move(given) : missing_value(site);
     reject(site, null_variable(site.block.label(0)), {});
     return Traced::failed();

@@ -46,9 +46,9 @@ struct InstanceList {
   /// Returns the argument that decides the instances of a block, if it has one.
   /// @param block has its overrides applied
   static ValueReader source_in(const BlockView& block) {
-    if (ValueReader count = block.get("count"); count.exists()) return count;
-    if (ValueReader each = block.get("for_each"); each.exists()) return each;
-    return block.block(grammar::resource_lifecycle_block.name).get("enabled");
+    if (ValueReader count = block.argument("count"); count.exists()) return count;
+    if (ValueReader each = block.argument("for_each"); each.exists()) return each;
+    return block.static_block(grammar::resource_lifecycle_block.name).argument("enabled");
   }
 
   /// Returns why Terraform refuses `value` for that argument.

@@ -29,7 +29,7 @@ class ModuleFacts {
 
   const TypeConstraint& constraint(const BlockView& block) {
     const TypeConstraint*& known = constraints_[node_of(block)];
-    if (known == nullptr) known = &module.constraint(block.get("type"));
+    if (known == nullptr) known = &module.constraint(block.argument("type"));
     return *known;
   }
 
@@ -64,7 +64,7 @@ class ModuleFacts {
  private:
   static std::string key_of(const BlockView& block) {
     return address_after({}, block).append(
-        block.row() == grammar::provider_block ? text_in(block.get("alias")) : "");
+        block.row() == grammar::provider_block ? text_in(block.argument("alias")) : "");
   }
 
   /// Returns the blocks in the files by `key_of`, each before its overrides.
@@ -77,7 +77,7 @@ class ModuleFacts {
         for (const BlockView& block : file.document->blocks()) {
           if (!is_override || block.label_count() != 0) sources_[key_of(block)].push_back(block);
           if (block.row() != grammar::check_block) continue;
-          for (const BlockView& data : block.blocks(grammar::scoped_data_block.name))
+          for (const BlockView& data : block.static_blocks(grammar::scoped_data_block.name))
             sources_[key_of(data)].push_back(data);
         }
       }

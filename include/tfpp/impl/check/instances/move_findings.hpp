@@ -94,8 +94,8 @@ class MoveFindings {
     if (!is_new || facts.module.merged().blocks(grammar::moved_block.name).empty())
       return known->second;
     for (const BlockView& block : facts.written(grammar::moved_block)) {
-      const auto from = InstanceAddress::parse(text_in(block.get("from")));
-      const auto to = InstanceAddress::parse(text_in(block.get("to")));
+      const auto from = InstanceAddress::parse(text_in(block.argument("from")));
+      const auto to = InstanceAddress::parse(text_in(block.argument("to")));
       // `AddressCheck` reports the others.
       if (from && to && from->is_module() == to->is_module() && !has_key(*from, any_key) &&
           !has_key(*to, any_key))

@@ -16,8 +16,9 @@ class TriggerFindings {
   /// @param resource a merged block
   static void report(InstanceTree& tree, ModuleInstance& module, const BlockView& resource) {
     if (resource.row() != grammar::resource_block) return;
-    for (const ValueReader element : if_literal(
-             resource.block(grammar::resource_lifecycle_block.name).get("replace_triggered_by"))) {
+    for (const ValueReader element :
+         if_literal(resource.static_block(grammar::resource_lifecycle_block.name)
+                        .argument("replace_triggered_by"))) {
       const BlockInstances& own = tree.instances(module, resource);
       const std::optional<ParsedSyntax> parsed = parse_bare(element);
       if (parsed && own.list.has_any() && tree.spend(own.list.all.size(), own.site()))

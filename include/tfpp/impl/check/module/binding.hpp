@@ -73,7 +73,7 @@ class CallValues {
       const grammar::Argument* const listed = grammar::find_argument(grammar::module_block, name);
       if (listed == nullptr || !module.has(listed->since)) values_.emplace(name, value);
     });
-    for (const BlockView& escape : call.blocks(grammar::argument_escape_block.name)) {
+    for (const BlockView& escape : call.static_blocks(grammar::argument_escape_block.name)) {
       for (const ArgumentView& argument : escape.arguments())
         values_.insert_or_assign(argument.name, argument.value);
     }
@@ -94,9 +94,10 @@ enum class Binding : std::uint8_t { given, by_default, missing, refused_null };
 /// @param variable has its overrides applied
 /// @param given null if nothing sets the variable
 inline Binding binding_of(const BlockView& variable, const EvaluatedValue* given) {
-  if (given != nullptr && (!given->is_null() || variable.get("nullable").try_as<bool>() != false))
+  if (given != nullptr &&
+      (!given->is_null() || variable.argument("nullable").try_as<bool>() != false))
     return Binding::given;
-  if (variable.get("default").exists()) return Binding::by_default;
+  if (variable.argument("default").exists()) return Binding::by_default;
   return given == nullptr ? Binding::missing : Binding::refused_null;
 }
 

@@ -37,7 +37,7 @@ TFPP_INLINE void ComputedSourceWalk::explore(const CheckedModule& first) {
     const CheckedModule* module = pending.back();
     pending.pop_back();
     for (const BlockView& call : module->merged().blocks(grammar::module_block.name)) {
-      if (is_computed_source(*module, call.get("source"))) {
+      if (is_computed_source(*module, call.argument("source"))) {
         marked.push_back(module);
       } else if (const CheckedModule* child = folders_.child_of(*module, call)) {
         const auto [at, is_new] = nodes_.try_emplace(child);
@@ -76,7 +76,7 @@ TFPP_INLINE void ComputedSourceWalk::visit(const CheckedModule& module, StaticSc
 TFPP_INLINE const CheckedModule* ComputedSourceWalk::called(const CheckedModule& module,
                                                             const BlockView& call,
                                                             StaticScope& scope) {
-  const ValueReader source = call.get("source");
+  const ValueReader source = call.argument("source");
   if (!is_computed_source(module, source)) return folders_.child_of(module, call);
   const std::optional<std::string> text = scope.text_of_value(source);
   ComputedSource& result = folders_.note_source(module, call);
@@ -95,7 +95,7 @@ TFPP_INLINE void ComputedSourceWalk::give_up() {
       if (child != nullptr && skipped_.insert(child).second) pending.push_back(child);
     };
     for (const BlockView& call : module.merged().blocks(grammar::module_block.name)) {
-      if (!is_computed_source(module, call.get("source"))) {
+      if (!is_computed_source(module, call.argument("source"))) {
         add(folders_.child_of(module, call));
         continue;
       }

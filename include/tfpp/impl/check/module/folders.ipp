@@ -49,7 +49,7 @@ TFPP_INLINE ModuleFolder::ModuleFolder(LoadedDirectory directory, std::optional<
   module_.emplace(std::move(module));
   providers_.emplace(*module_);
   for (const BlockView& variable : module_->merged().blocks(grammar::variable_block.name))
-    if (!variable.get("default").exists()) required_.push_back(variable);
+    if (!variable.argument("default").exists()) required_.push_back(variable);
 }
 
 TFPP_INLINE void ComputedSource::add(const std::optional<std::string>& text,
@@ -97,7 +97,7 @@ TFPP_INLINE const CheckedModule* ModuleFolders::child_of(const CheckedModule& pa
                                                          const BlockView& call) {
   if (const ComputedSource* computed = computed_source(parent, call))
     return computed->is_unique() ? module_at(parent, call, *computed->texts.begin()) : nullptr;
-  return module_at(parent, call, call.get("source").try_as<std::string>().value_or(""));
+  return module_at(parent, call, call.argument("source").try_as<std::string>().value_or(""));
 }
 
 TFPP_INLINE const CheckedModule* ModuleFolders::module_at(const CheckedModule& parent,
@@ -131,7 +131,7 @@ TFPP_INLINE CalledFolder ModuleFolders::follow(const CheckedModule& parent, cons
     if (path.empty()) path = path_of(parent.folder(), source);
     return {path, load(path, std::move(origin)), {}};
   }
-  const ValueReader version = parent.merged_block(call).get("version");
+  const ValueReader version = parent.merged_block(call).argument("version");
   std::string constraint(text_in(version));
   if (version.exists() && is_computed_source(parent, version)) {
     const Overrides overrides(parent);

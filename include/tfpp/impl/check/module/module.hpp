@@ -196,7 +196,7 @@ class CheckedModule {
 
 /// Returns whether a literal `true` or `false` argument is true.
 inline bool is_flag_set(const BlockView& block, std::string_view flag) {
-  return block.get(flag).try_as<bool>().value_or(false);
+  return block.argument(flag).try_as<bool>().value_or(false);
 }
 
 /// Returns whether the value of a variable must stay out of messages.

@@ -16,7 +16,7 @@
 namespace tfpp::detail {
 
 TFPP_INLINE bool runs_on_destroy(const BlockView& provisioner) {
-  return provisioner.get(grammar::provisioner_when.name).try_as<std::string>() == "destroy";
+  return provisioner.argument(grammar::provisioner_when.name).try_as<std::string>() == "destroy";
 }
 
 TFPP_INLINE TypeConstraint constraint_of(const ValueReader& type) {
@@ -52,7 +52,7 @@ TFPP_INLINE CheckedModule::CheckedModule(const Document& merged, std::vector<Che
   for (const BlockView& provider : merged.blocks(grammar::provider_block.name))
     providers_.emplace(provider_key({provider.label(0), alias_of(provider)}), provider);
   for (const BlockView& check : merged.blocks(grammar::check_block.name)) {
-    for (const BlockView& data : check.blocks(grammar::scoped_data_block.name))
+    for (const BlockView& data : check.static_blocks(grammar::scoped_data_block.name))
       scoped_.emplace(joined({data.label(0), ".", data.label(1)}), ScopedData{check, data});
   }
 }
@@ -72,7 +72,7 @@ TFPP_INLINE BlockView CheckedModule::find_provider(const ProviderKey& key) const
 
 TFPP_INLINE std::string_view CheckedModule::passed_provider(const BlockView& call,
                                                             const ProviderKey& key) const {
-  for (const ObjectMember& passed : if_literal(call.get("providers")).members())
+  for (const ObjectMember& passed : if_literal(call.argument("providers")).members())
     if (provider_key(provider_name(passed.name)) == key) return text_in(passed.value);
   return {};
 }
@@ -96,7 +96,8 @@ TFPP_INLINE BlockView CheckedModule::merged_block(const BlockView& block) const 
 
 TFPP_INLINE CheckedModule::Repetition CheckedModule::repetition_of(const BlockView& block) const {
   const auto [known, is_new] = repetitions_.try_emplace(node_of(block));
-  if (is_new) known->second = {block.get("count").exists(), block.get("for_each").exists()};
+  if (is_new)
+    known->second = {block.argument("count").exists(), block.argument("for_each").exists()};
   return known->second;
 }
 

@@ -258,7 +258,7 @@ class NullSearch {
     site.steps = (std::min)(site.steps + (root == "each" ? 1 : 0), many_steps);
     if (root == "local") return in_value(module.local(name), site, sought);
     if (root == "each" && name == "value")
-      return in_value(site.block.get("for_each"), site, sought.value_or(""));
+      return in_value(site.block.argument("for_each"), site, sought.value_or(""));
     if (root == "module") return in_output(site, steps, outer);
     if (root != "var") {
       const BlockView resource =
@@ -266,8 +266,8 @@ class NullSearch {
       return resource && in_resource({resource, site.module, site.depth}, steps, outer);
     }
     const BlockView variable = finder.view(finder.find(grammar::variable_block.name, {name}));
-    if (!sought && variable.get("nullable").try_as<bool>() == false) return false;
-    if (const ValueReader type = variable.get("type"); sought && type.exists()) {
+    if (!sought && variable.argument("nullable").try_as<bool>() == false) return false;
+    if (const ValueReader type = variable.argument("type"); sought && type.exists()) {
       const ParsedSyntax parsed = parse_expression(type.try_as<std::string>().value_or(""));
       if (parsed.ok() && is_optional_in(parsed.tree().root(), *sought)) return true;
     }
@@ -275,16 +275,17 @@ class NullSearch {
       return true;
     bool uses_default = site.module->callers.empty();
     for (const auto& [call, caller] : site.module->callers) {
-      uses_default = uses_default || !call.get(name).exists();
-      if (in_value(call.get(name), {call, caller, site.depth, site.steps}, sought)) return true;
+      uses_default = uses_default || !call.argument(name).exists();
+      if (in_value(call.argument(name), {call, caller, site.depth, site.steps}, sought))
+        return true;
     }
-    return uses_default && in_value(variable.get("default"), site, sought);
+    return uses_default && in_value(variable.argument("default"), site, sought);
   }
 
   /// A state has no null output, but any part of one may be null.
   /// @param steps Those that follow the address of `reader`.
   static bool is_within_output(const BlockView& reader, std::size_t steps) {
-    const bool has_key = reader.get("count").exists() || reader.get("for_each").exists();
+    const bool has_key = reader.argument("count").exists() || reader.argument("for_each").exists();
     return steps > (has_key ? 3U : 2U);
   }
 
@@ -298,8 +299,8 @@ class NullSearch {
       for (const BlockView& output : child->second->document->outputs()) {
         const Site inner{output, child->second, site.depth};
         if (outer && ((is_sought(output.label(0), *outer) &&
-                       in_value(output.get("value"), inner, std::nullopt)) ||
-                      in_value(output.get("value"), inner, outer)))
+                       in_value(output.argument("value"), inner, std::nullopt)) ||
+                      in_value(output.argument("value"), inner, outer)))
           return true;
       }
       return false;
@@ -307,12 +308,14 @@ class NullSearch {
     const BlockFinder finder(*child->second->document);
     const BlockView output =
         finder.view(finder.find(grammar::output_block.name, {steps[at].text()}));
-    return in_value(output.get("value"), {output, child->second, site.depth},
+    return in_value(output.argument("value"), {output, child->second, site.depth},
                     at + 1 < steps.size() ? through(steps.back(), outer) : outer);
   }
 
   static bool may_keep_imported_values(const Site& site) {
-    if (!site.block.block(grammar::resource_lifecycle_block.name).get("ignore_changes").exists())
+    if (!site.block.static_block(grammar::resource_lifecycle_block.name)
+             .argument("ignore_changes")
+             .exists())
       return false;
     const TestedModule* root = site.module;
     for (std::size_t i = 0; i < deepest && !root->callers.empty(); ++i)
@@ -334,12 +337,13 @@ class NullSearch {
         may_keep_imported_values(site))
       return true;
     if (!is_input && (item.is_computed() || item.is_required())) return false;
-    const ValueReader value = site.block.get(is_input ? data_resource_input : steps[at].text());
+    const ValueReader value =
+        site.block.argument(is_input ? data_resource_input : steps[at].text());
     depends_on_origin_ = depends_on_origin_ || (!item && !value.exists() && !is_input);
     // Without a schema, another block of the type shows that it is an argument.
-    const bool is_argument =
-        item ? !item.is_block()
-             : origin_.label(0) == site.block.label(0) && origin_.get(steps[at].text()).exists();
+    const bool is_argument = item ? !item.is_block()
+                                  : origin_.label(0) == site.block.label(0) &&
+                                        origin_.argument(steps[at].text()).exists();
     if (!value.exists()) return is_input || is_argument;
     return in_value(value, site, at + 1 < steps.size() ? through(steps.back(), outer) : outer);
   }

@@ -47,7 +47,7 @@ TFPP_INLINE std::vector<BlockView> Overrides::with_overrides(const BlockView& bl
 }
 
 TFPP_INLINE ValueReader Overrides::get(const BlockView& block, std::string_view argument) const {
-  if (!find(block, argument)) return block.get(argument);
+  if (!find(block, argument)) return block.argument(argument);
   const auto found = values_.find(key(block, argument));
   return found == values_.end() ? ValueReader() : found->second;
 }

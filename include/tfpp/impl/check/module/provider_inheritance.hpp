@@ -47,7 +47,7 @@ inline std::string configuration_name(const CheckedModule& module, const Provide
 /// Returns the provider that a resource, a data source or a `provider` block names or implies.
 inline ProviderName provider_named_by(const BlockView& block) {
   if (block.row() == grammar::provider_block) return {block.label(0), alias_of(block)};
-  const std::string_view named = text_in(block.get("provider"));
+  const std::string_view named = text_in(block.argument("provider"));
   return provider_name(named.empty() ? implied_local_name(block.label(0)) : named);
 }
 

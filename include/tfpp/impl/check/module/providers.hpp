@@ -16,7 +16,8 @@ class ModuleProviders {
  public:
   explicit ModuleProviders(const CheckedModule& module) : module_(module) {
     for (const BlockView& settings : module.merged().blocks(grammar::terraform_block.name)) {
-      for (const BlockView& required : settings.blocks(grammar::required_providers_block.name)) {
+      for (const BlockView& required :
+           settings.static_blocks(grammar::required_providers_block.name)) {
         for (const ArgumentView& entry : required.arguments()) add_aliases(entry);
       }
     }
@@ -27,7 +28,7 @@ class ModuleProviders {
       own.insert(identity_of(name));
     }
     for (const BlockView& call : module.merged().blocks(grammar::module_block.name)) {
-      for (const ObjectMember& member : if_literal(call.get("providers")).members()) {
+      for (const ObjectMember& member : if_literal(call.argument("providers")).members()) {
         const ProviderName given = provider_name(text_in(member.value));
         const std::string name = joined_name(given.name, given.alias);
         if (!name.empty() && !own.contains(identity_of(name))) passed_on_.insert(name);

@@ -141,8 +141,9 @@ TFPP_INLINE std::optional<Product> ModuleScope::product() {
 TFPP_INLINE bool ModuleScope::may_have_provider(std::string_view local_name) {
   if (!module_.is_whole() || !module_.has(grammar::scoped_functions_since)) return true;
   for (const BlockView& terraform : module_.merged().blocks(grammar::terraform_block.name)) {
-    for (const BlockView& required : terraform.blocks(grammar::required_providers_block.name)) {
-      if (required.get(local_name).exists()) return true;
+    for (const BlockView& required :
+         terraform.static_blocks(grammar::required_providers_block.name)) {
+      if (required.argument(local_name).exists()) return true;
     }
   }
   return false;
@@ -253,7 +254,7 @@ TFPP_INLINE EvaluatedValue ModuleScope::instances(const CheckedModule& child,
     std::vector<EvaluatedType::Attribute> attributes;
     bool has_types = false;
     for (const BlockView& block : child.merged().outputs()) {
-      has_types = has_types || block.get("type").exists();
+      has_types = has_types || block.argument("type").exists();
       attributes.push_back({std::string(block.label(0)), {}, false});
     }
     // Declared types change the type of the whole in ways that depend on the version.
@@ -277,7 +278,7 @@ TFPP_INLINE std::optional<ReferencedValue> ModuleScope::output(const CheckedModu
     return std::nullopt;
   const BlockView block = child.find(grammar::output_block.name, {steps[name]});
   if (!block) return std::nullopt;
-  const EvaluatedType type = child.constraint(block.get("type")).type().without_optional();
+  const EvaluatedType type = child.constraint(block.argument("type")).type().without_optional();
   return ReferencedValue{as_validated(EvaluatedValue::unknown(type)), name};
 }
 
@@ -306,7 +307,7 @@ TFPP_INLINE EvaluatedValue ModuleScope::variable(std::string_view name) {
   if (is_set("sensitive")) marks = marks | EvaluatedMarks::sensitive;
   if (is_set("ephemeral")) marks = marks | EvaluatedMarks::ephemeral;
   if (has_mark(marks, EvaluatedMarks::ephemeral)) note_ephemeral();
-  const EvaluatedType type = module_.constraint(block.get("type")).type().without_optional();
+  const EvaluatedType type = module_.constraint(block.argument("type")).type().without_optional();
   known->second = with_marks(EvaluatedValue::unknown(type), marks);
   return known->second;
 }

@@ -62,8 +62,8 @@ class StaticScope : public ModuleScope {
     const std::optional<EvaluatedValue> given = given_value(declared.label(0));
     const bool takes_default = binding_of(declared, given ? &*given : nullptr) != Binding::given;
     const EvaluatedValue value =
-        takes_default ? constant(declared.get("default")) : given.value_or(EvaluatedValue());
-    return constraint_of(declared.get("type")).convert(value).value;
+        takes_default ? constant(declared.argument("default")) : given.value_or(EvaluatedValue());
+    return constraint_of(declared.argument("type")).convert(value).value;
   }
 
   std::optional<EvaluatedValue> given_value(std::string_view name) {

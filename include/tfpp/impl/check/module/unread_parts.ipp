@@ -14,8 +14,8 @@ namespace tfpp::detail {
 
 TFPP_INLINE bool is_inherited_by_provisioner(const BlockView& resource, std::string_view argument) {
   const bool is_listed = grammar::find_argument(grammar::connection_block, argument) != nullptr;
-  for (const BlockView& provisioner : resource.blocks(grammar::provisioner_block.name)) {
-    const BlockView own = provisioner.block(grammar::connection_block.name);
+  for (const BlockView& provisioner : resource.static_blocks(grammar::provisioner_block.name)) {
+    const BlockView own = provisioner.static_block(grammar::connection_block.name);
     if (!own || (is_listed && !has_argument(own, argument))) return true;
   }
   return false;
@@ -61,7 +61,7 @@ TFPP_INLINE bool UnreadParts::is_replaced_value(const SourceRange& range) {
       line = source.text.rfind('\n', line - 2) + 1;
     const std::string name =
         source.text.substr(line, text::identifier_end(source.text, line) - line);
-    const ValueReader value = DocumentAccess::header(*file.document).view().get(name);
+    const ValueReader value = DocumentAccess::header(*file.document).view().argument(name);
     return value.exists() && values_.replace(*file.document, {name, value});
   }
   return false;
@@ -108,7 +108,7 @@ TFPP_INLINE bool UnreadParts::is_in_merged_connection(const Diagnostic& error,
                                                       const Position& position) const {
   return is_schema_violation(error) && position.key(0) == grammar::provisioner_block.name &&
          position.key(2) == grammar::connection_block.name &&
-         module_.merged_block(position.block).block(grammar::connection_block.name).exists();
+         module_.merged_block(position.block).static_block(grammar::connection_block.name).exists();
 }
 
 TFPP_INLINE bool UnreadParts::is_in_replaced_connection_argument(const Diagnostic& error,

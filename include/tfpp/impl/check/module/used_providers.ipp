@@ -17,14 +17,14 @@ TFPP_INLINE UsedProviders::UsedProviders(const CheckedModule& module) : module_(
           &grammar::list_block, &grammar::action_block}) {
       if (one == row) add(block, block.label(0));
     }
-    if (row == grammar::import_block) add(block, text_in(block.get("to")));
-    for (const BlockView& data : block.blocks(grammar::scoped_data_block.name))
+    if (row == grammar::import_block) add(block, text_in(block.argument("to")));
+    for (const BlockView& data : block.static_blocks(grammar::scoped_data_block.name))
       if (data.row() == grammar::scoped_data_block) add(data, data.label(0));
   }
 }
 
 TFPP_INLINE void UsedProviders::add(const BlockView& block, std::string_view type) {
-  const ValueReader provider = block.get("provider");
+  const ValueReader provider = block.argument("provider");
   used_.insert(module_.provider_key(provider.exists()
                                         ? provider_name(text_in(provider))
                                         : ProviderName{implied_local_name(type), {}}));
@@ -59,7 +59,7 @@ TFPP_INLINE void ProviderUsage::add_call(const BlockView& call) {
   const auto [at, is_new] = children_.try_emplace(child, *child);
   const UsedProviders& used = at->second;
   if (is_new) inherited_.insert(used.all().begin(), used.all().end());
-  for (const ObjectMember& member : if_literal(call.get("providers")).members()) {
+  for (const ObjectMember& member : if_literal(call.argument("providers")).members()) {
     if (used.has(child->provider_key(provider_name(member.name))))
       passed_.insert(module_.provider_key(provider_name(text_in(member.value))));
   }

@@ -23,9 +23,9 @@ class ActionTriggerCheck : public RuleCheck {
 
   void on_block(const BlockView& block) override {
     if (block.row() != grammar::resource_block) return;
-    for (const BlockView& lifecycle : block.blocks(grammar::resource_lifecycle_block.name)) {
+    for (const BlockView& lifecycle : block.static_blocks(grammar::resource_lifecycle_block.name)) {
       if (lifecycle.row() != grammar::resource_lifecycle_block) continue;
-      for (const BlockView& trigger : lifecycle.blocks(grammar::action_trigger_block.name))
+      for (const BlockView& trigger : lifecycle.static_blocks(grammar::action_trigger_block.name))
         check_trigger(trigger);
     }
   }
@@ -52,7 +52,7 @@ class ActionTriggerCheck : public RuleCheck {
     std::vector<std::string> seen;
     bool has_before_create = false;
     bool has_destroy = false;
-    const ValueReader events = trigger.get("events");
+    const ValueReader events = trigger.argument("events");
     for (const ValueReader event : if_literal(events)) {
       const std::string name = event.try_as<std::string>().value_or("");
       if (is_one_of(seen, name)) {
@@ -64,14 +64,14 @@ class ActionTriggerCheck : public RuleCheck {
       has_destroy = has_destroy || name.ends_with("_destroy");
       seen.push_back(name);
     }
-    const ValueReader actions = trigger.get("actions");
+    const ValueReader actions = trigger.argument("actions");
     if (actions.is_list() && actions.empty()) report_no_actions(part_of(trigger));
     if (events.is_list() && seen.empty()) {
       problems_.add({rules::action_trigger, "No events specified",
                      "An action_trigger needs at least one event, such as \"after_create\"."},
                     part_of(trigger));
     }
-    const ValueReader condition = trigger.get("condition");
+    const ValueReader condition = trigger.argument("condition");
     if (!condition.exists() || !module_.has(grammar::caller_since)) return;
     if (has_destroy) {
       problems_.add({rules::action_trigger, "Condition on destroy action",

@@ -47,8 +47,8 @@ class AddressCheck : public RuleCheck {
   // moved
 
   void check_moved(const BlockView& block) {
-    const Text from(block.get("from"));
-    const Text to(block.get("to"));
+    const Text from(block.argument("from"));
+    const Text to(block.argument("to"));
     const std::optional<TargetAddress> source = read_instance(from);
     const std::optional<TargetAddress> target = read_instance(to);
     if (!source || !target) return;
@@ -80,7 +80,7 @@ class AddressCheck : public RuleCheck {
   // removed
 
   void check_removed(const BlockView& block) {
-    const Text from(block.get("from"));
+    const Text from(block.argument("from"));
     if (!from.is_reference()) return;
     const ReferenceSteps steps(from.parsed->tree().root());
     TargetReader reader(module_, steps);
@@ -121,7 +121,7 @@ class AddressCheck : public RuleCheck {
   // import
 
   void check_import(const BlockView& block) {
-    const Text to(block.get("to"));
+    const Text to(block.argument("to"));
     if (!to.is_expression()) return;
     const SyntaxKind kind = to.parsed->tree().root().kind();
     // An address with computed indexes cannot always be checked.
@@ -147,7 +147,7 @@ class AddressCheck : public RuleCheck {
     BlockView resource = module_.find(grammar::resource_block.name, {address.type, address.name});
     if (resource) {
       check_import_provider(block, resource);
-    } else if (module_.is_whole() && (has_key || block.get("for_each").exists())) {
+    } else if (module_.is_whole() && (has_key || block.argument("for_each").exists())) {
       report_import(block,
                     {rules::import_target,
                      joined({"The resource ", address.type, ".", address.name,
@@ -162,8 +162,9 @@ class AddressCheck : public RuleCheck {
     const std::optional<InstanceAddress> address = InstanceAddress::from(to.parsed->tree().root());
     if (!address) return;
     const auto [first, is_new] = imported_.emplace(address->text(), block);
-    if (is_new || (!block.get("for_each").exists() && !first->second.get("for_each").exists() &&
-                   text_in(first->second.get("to")) == text_in(to.value)))
+    if (is_new ||
+        (!block.argument("for_each").exists() && !first->second.argument("for_each").exists() &&
+         text_in(first->second.argument("to")) == text_in(to.value)))
       return;
     problems_.add(
         {rules::duplicate_declaration,
@@ -193,14 +194,14 @@ class AddressCheck : public RuleCheck {
     if (!address) return;
     check_import_target(block, *address, /*has_key=*/true);
     const bool is_terraform = module_.target() && !module_.is_for_opentofu();
-    if (!is_terraform || block.get("for_each").exists()) return;
+    if (!is_terraform || block.argument("for_each").exists()) return;
     report_import(block,
                   {rules::invalid_expression,
                    "Without for_each, the instance key must be a literal number or string."});
   }
 
   void report_import(const BlockView& block, Finding finding) {
-    problems_.add(std::move(finding), part_of(block.get("to")));
+    problems_.add(std::move(finding), part_of(block.argument("to")));
   }
   void report_import_address(const BlockView& block) {
     problems_.add({rules::import_address,
@@ -214,7 +215,7 @@ class AddressCheck : public RuleCheck {
   }
 
   void check_import_into_module(const BlockView& block, const TargetAddress& address) {
-    if (block.get("provider").exists()) {
+    if (block.argument("provider").exists()) {
       report_import_provider(
           block,
           "An import into a child module cannot set \"provider\". Remove the argument, and pass "
@@ -227,9 +228,9 @@ class AddressCheck : public RuleCheck {
   }
 
   void check_import_provider(const BlockView& block, const BlockView& resource) {
-    const ValueReader provider = block.get("provider");
+    const ValueReader provider = block.argument("provider");
     if (!provider.exists()) return;
-    const ValueReader own = resource.get("provider");
+    const ValueReader own = resource.argument("provider");
     if (own.exists() && same_provider(own, provider)) return;
     report_import_provider(
         block, joined({"\"provider\" must match the provider argument of ", resource.address(),
@@ -245,9 +246,9 @@ class AddressCheck : public RuleCheck {
   /// empty, and OpenTofu, which checks this only when it plans.
   void check_import_instance(const BlockView& block, const TargetAddress& address,
                              const ReferenceSteps& steps, const BlockView& resource) {
-    if (module_.is_for_opentofu() || block.get("for_each").exists()) return;
-    const bool has_count = resource.get("count").exists();
-    const bool has_for_each = resource.get("for_each").exists();
+    if (module_.is_for_opentofu() || block.argument("for_each").exists()) return;
+    const bool has_count = resource.argument("count").exists();
+    const bool has_for_each = resource.argument("for_each").exists();
     std::string detail;
     if (address.key == 0) {
       if (!has_count && !has_for_each) return;

@@ -162,7 +162,7 @@ class AttributeBlockCheck : public RuleCheck {
                              "\" to a for expression instead, with every member in each object."})},
                     part_of(text, reference));
     };
-    for_each_reference_in(BlockView(loop.dynamic).get("for_each"), check);
+    for_each_reference_in(BlockView(loop.dynamic).argument("for_each"), check);
   }
 
   const Overrides& overrides_;

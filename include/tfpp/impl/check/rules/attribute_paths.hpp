@@ -32,8 +32,8 @@ class AttributePathCheck : public RuleCheck {
     constexpr std::string_view argument = "ignore_changes";
     const SchemaItem schema = module_.schemas().of(block);
     if (!schema || overrides_.replace(block, argument)) return;
-    for (const ValueReader element :
-         if_literal(block.block(grammar::resource_lifecycle_block.name).get(argument))) {
+    for (const ValueReader element : if_literal(
+             block.static_block(grammar::resource_lifecycle_block.name).argument(argument))) {
       const ParsedSyntax parsed = parse_expression(text_in(element));
       if (!parsed.ok() || parsed.tree().root().kind() != SyntaxKind::reference) continue;
       const SchemaItem last =
@@ -95,7 +95,8 @@ class AttributePathCheck : public RuleCheck {
     if (is_self) {
       if (!scope_of(module_, expression).has_self) return;
     } else {
-      const bool is_repeated = block.get("count").exists() || block.get("for_each").exists();
+      const bool is_repeated =
+          block.argument("count").exists() || block.argument("for_each").exists();
       if (is_repeated != path.steps.is_key(next)) return;
       if (is_repeated) ++next;
     }

@@ -51,7 +51,7 @@ class BackendSettingCheck : public RuleCheck {
 
   void on_block(const BlockView& block) override {
     if (block.row() != grammar::terraform_block) return;
-    const BlockView backend = block.block(grammar::backend_block.name);
+    const BlockView backend = block.static_block(grammar::backend_block.name);
     if (!backend) return;
     for_each_setting(
         backend, [&](std::string_view type, std::string_view name, const DocumentPart& part) {

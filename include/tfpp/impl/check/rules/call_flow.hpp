@@ -64,7 +64,7 @@ class CallFlowCheck final : private CertainValues {
     if (imports.empty()) return;
     TypedValues::RuleScope scope(*this);
     for (const BlockView& block : imports)
-      if (!reported_.contains(node_of(block.get("to"))))
+      if (!reported_.contains(node_of(block.argument("to"))))
         ImportCheck::check_instances(*this, scope, block, problems_);
   }
 
@@ -98,7 +98,7 @@ class CallFlowCheck final : private CertainValues {
     if (site.module->call == nullptr) return result;
     // The validations refer to the variable itself.
     site.module->values[node_of(site.block)].result = result;
-    for (const BlockView& validation : site.block.blocks(grammar::validation_block.name)) {
+    for (const BlockView& validation : site.block.static_blocks(grammar::validation_block.name)) {
       if (!fails(site, validation)) continue;
       const bool is_secret = deep_marks_of(result.value) != EvaluatedMarks::none;
       reject(site,
@@ -116,7 +116,7 @@ class CallFlowCheck final : private CertainValues {
 
   /// Returns whether the `condition` of a block is false.
   bool fails(const Site& site, const BlockView& block) {
-    const ValueReader condition = block.get("condition");
+    const ValueReader condition = block.argument("condition");
     // `ConditionCheck` already reports a condition without references.
     if (!condition.exists() || !refers_to_anything(condition)) return false;
     const bool is_validation = block.row() == grammar::validation_block;
@@ -138,18 +138,18 @@ class CallFlowCheck final : private CertainValues {
 
   EvaluatedValue message_of(const Site& site, const BlockView& block) {
     Scope scope(*this, site);
-    const EvaluatedArgument message = evaluate_in(scope, block.get("error_message"));
+    const EvaluatedArgument message = evaluate_in(scope, block.argument("error_message"));
     return message.ok() ? message.value : EvaluatedValue();
   }
 
   static NodeRef message_in_file(const Site& site, const BlockView& block) {
-    const ValueReader message = block.get("error_message");
+    const ValueReader message = block.argument("error_message");
     return message.exists() ? site.in_file(part_of(message)).node : NodeRef();
   }
 
   /// Reports the first precondition in `body` that is false, and returns whether there is one.
   bool breaks_precondition(const Site& site, const BlockView& body) {
-    for (const BlockView& precondition : body.blocks(grammar::precondition_block.name)) {
+    for (const BlockView& precondition : body.static_blocks(grammar::precondition_block.name)) {
       if (!fails(site, precondition)) continue;
       const std::string start = joined({"The precondition of ", site.block.address(), " is false"});
       const Finding finding =
@@ -157,7 +157,7 @@ class CallFlowCheck final : private CertainValues {
               ? Finding(rules::failed_precondition, start)
               : Finding(rules::planned_value, "Resource precondition failed", start);
       CheckProblem problem{with_message_of(finding, precondition, message_of(site, precondition)),
-                           part_of(precondition.get("condition"))};
+                           part_of(precondition.argument("condition"))};
       problem.error_message = message_in_file(site, precondition);
       report(site, problem);
       return true;
@@ -202,7 +202,7 @@ class CallFlowCheck final : private CertainValues {
   void check_resource(ModuleInstance& module, const BlockView& block) {
     std::vector<ValueReader> values;
     collect(block, values);
-    const BlockView lifecycle = block.block(grammar::resource_lifecycle_block.name);
+    const BlockView lifecycle = block.static_block(grammar::resource_lifecycle_block.name);
     if (lifecycle) TriggerFindings::report(*this, module, block);
     BlockInstances& all = instances(module, block);
     for (std::size_t i = 0; all.list.is_known && i < all.list.all.size(); ++i) {

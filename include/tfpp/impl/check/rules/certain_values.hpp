@@ -80,7 +80,7 @@ class CertainValues : public InstanceTree {
     if (block.called == nullptr) return Traced{object_of(block.module.facts, block.block)};
     const BlockView declared = block.called->find(grammar::output_block.name, {name});
     return Traced{EvaluatedValue::unknown(
-        block.called->constraint(declared.get("type")).type().without_optional())};
+        block.called->constraint(declared.argument("type")).type().without_optional())};
   }
 
   std::optional<Traced> stand_in(BlockInstances& block, const SyntaxNode& /*reference*/) override {

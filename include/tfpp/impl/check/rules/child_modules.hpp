@@ -119,7 +119,7 @@ class ChildModuleCheck : public RuleCheck {
       if (file.document->kind() != FileKind::configuration) continue;
       for (const BlockView& block : file.document->blocks()) {
         if (block.row() == grammar::import_block) check_nested_import(block);
-        for (const BlockView& backend : block.blocks(grammar::backend_block.name)) {
+        for (const BlockView& backend : block.static_blocks(grammar::backend_block.name)) {
           if (backend.row() != grammar::backend_block) continue;
           problems_.add({rules::backend_in_child_module,
                          "Terraform ignores the backend of a child module and uses the root "
@@ -148,7 +148,7 @@ class ChildModuleCheck : public RuleCheck {
   void check_arguments(const Call& call) {
     std::unordered_set<std::string_view> given;
     check_given(call, call.block, false, given);
-    for (const BlockView& escape : call.block.blocks(grammar::argument_escape_block.name))
+    for (const BlockView& escape : call.block.static_blocks(grammar::argument_escape_block.name))
       check_given(call, escape, true, given);
     // An override file cannot supply a required argument.
     for (const BlockView& variable : call.folder->required()) {

@@ -19,7 +19,7 @@ class ComputedKeyCheck : public RuleCheck {
 
   void on_block(const BlockView& block) override {
     if (!has_instances(block)) return;
-    const ValueReader keys = block.get("for_each");
+    const ValueReader keys = block.argument("for_each");
     for (const ObjectMember& member : if_literal(keys).members()) {
       with_syntax_of(member.key, true,
                      [&](const SyntaxTree& key) { check_key(member.key, key.root()); });
@@ -91,7 +91,7 @@ class ComputedKeyCheck : public RuleCheck {
   [[nodiscard]] bool has_computed_id(const ReferenceSteps& steps) const {
     if (find_address_root(steps[0]) != nullptr || !steps.is_name(1)) return false;
     const BlockView resource = module_.find(grammar::resource_block.name, {steps[0], steps[1]});
-    if (!resource || resource.get("id").exists()) return false;
+    if (!resource || resource.argument("id").exists()) return false;
     return module_.merged().blocks(grammar::import_block.name).empty();
   }
 

@@ -42,7 +42,7 @@ class ConditionCheck : public RuleCheck {
   }
 
   void check_has_reference(const BlockView& block) {
-    const ValueReader condition = block.get("condition");
+    const ValueReader condition = block.argument("condition");
     if (!condition.exists() || refers_to_anything(condition)) return;
     problems_.add({rules::constant_condition, joined({"Invalid ", block.type(), " expression"}),
                    "The condition contains no references, so its result never changes. Refer to "
@@ -51,11 +51,11 @@ class ConditionCheck : public RuleCheck {
   }
 
   void check_validation(std::string_view variable, const BlockView& block) {
-    const ValueReader condition = block.get("condition");
+    const ValueReader condition = block.argument("condition");
     if (!condition.exists()) return;
     bool refers = false;
     for (const std::string_view argument : {"condition", "error_message"}) {
-      const ValueReader value = block.get(argument);
+      const ValueReader value = block.argument(argument);
       if (!value.exists()) continue;
       for_each_reference_in(value, [&](const SyntaxNode& reference, const ValueReader& text) {
         const ReferenceSteps steps(reference);

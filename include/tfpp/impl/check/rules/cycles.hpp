@@ -194,7 +194,7 @@ class CycleCheck : public RuleCheck {
       const std::string_view call = block.label(0);
       add(end_of_call_node(call), call_node(call), part);
       add_arguments(call, block);
-      for (const BlockView& escape : block.blocks(grammar::argument_escape_block.name))
+      for (const BlockView& escape : block.static_blocks(grammar::argument_escape_block.name))
         add_arguments(call, escape);
     } else if (is_resource(block)) {
       const ValueReader given = overrides_.get(block, "provider");

@@ -17,14 +17,14 @@ namespace tfpp::detail {
 
 /// Returns the author's explanation with a leading space, or "".
 inline std::string deprecation_note(const BlockView& block) {
-  const std::string note = block.get("deprecated").try_as<std::string>().value_or("");
+  const std::string note = block.argument("deprecated").try_as<std::string>().value_or("");
   return note.empty() ? note : joined({" The module says: ", note});
 }
 
 /// Warns if a deprecated variable gets a value other than null.
 inline void warn_if_deprecated(const BlockView& variable, const ValueReader& value,
                                CheckProblems& problems) {
-  if (!variable.get("deprecated").exists() || value.is_null()) return;
+  if (!variable.argument("deprecated").exists() || value.is_null()) return;
   Finding finding(rules::deprecated, "Deprecated variable got a value",
                   joined({"The variable \"", variable.label(0), "\" is deprecated.",
                           deprecation_note(variable)}));
@@ -45,7 +45,7 @@ class DeprecationCheck : public RuleCheck {
     const grammar::BlockType& row = block.row();
     if (row == grammar::module_block) check_call(block);
     if (row != grammar::variable_block && row != grammar::output_block) return;
-    const ValueReader note = block.get("deprecated");
+    const ValueReader note = block.argument("deprecated");
     if (!note.exists()) return;
     const bool is_output = row == grammar::output_block;
     if (is_output && is_root_ && module_.is_for_terraform()) {
@@ -89,10 +89,10 @@ class DeprecationCheck : public RuleCheck {
     const std::size_t name = steps.skip_key(2);
     if (child == nullptr || !steps.is_name(name)) return;
     const BlockView output = child->find(grammar::output_block.name, {steps[name]});
-    if (!output || !output.get("deprecated").exists()) return;
+    if (!output || !output.argument("deprecated").exists()) return;
     // A deprecated output may pass on a deprecated value.
     const BlockView& user = expression.block();
-    if (user.row() == grammar::output_block && user.get("deprecated").exists()) return;
+    if (user.row() == grammar::output_block && user.argument("deprecated").exists()) return;
     problems_.add({rules::deprecated, "Deprecated value used",
                    joined({"The output \"", steps[name], "\" of the module \"", steps[1],
                            "\" is deprecated.", deprecation_note(output)})},

@@ -19,7 +19,8 @@ class DottedMapKeyCheck : public RuleCheck {
 
   void on_block(const BlockView& block) override {
     constexpr std::string_view argument = "ignore_changes";
-    const ValueReader entries = block.block(grammar::resource_lifecycle_block.name).get(argument);
+    const ValueReader entries =
+        block.static_block(grammar::resource_lifecycle_block.name).argument(argument);
     if (!entries.is_list() || overrides_.replace(block, argument)) return;
     const SchemaItem schema = module_.schemas().of(block);
     for (const ValueReader entry : entries) {

@@ -50,7 +50,7 @@ class EncryptionCheck : public RuleCheck {
   static std::vector<BlockView> blocks_of(const Document& document) {
     std::vector<BlockView> out;
     for (const BlockView& terraform : document.blocks(grammar::terraform_block.name))
-      for (const BlockView& block : terraform.blocks(grammar::encryption_block.name))
+      for (const BlockView& block : terraform.static_blocks(grammar::encryption_block.name))
         out.push_back(block);
     return out;
   }
@@ -124,7 +124,7 @@ class EncryptionCheck : public RuleCheck {
 
   /// Checks a block that selects a method: `state`, `plan`, `fallback`, or a remote state block.
   void check_target(const BlockView& block) {
-    if (const ValueReader method = block.get("method"); method.exists())
+    if (const ValueReader method = block.argument("method"); method.exists())
       check_method(block, method);
     for (const BlockView& nested : block.blocks()) check_target(nested);
   }
@@ -139,7 +139,7 @@ class EncryptionCheck : public RuleCheck {
                             "Expected a method's type and name, such as method.aes_gcm.main."},
                            part_of(method));
     }
-    const bool is_enforced = block.get("enforced").try_as<bool>().value_or(false);
+    const bool is_enforced = block.argument("enforced").try_as<bool>().value_or(false);
     if (is_enforced && steps[1] == "unencrypted") {
       problems_.add({rules::enforced_encryption,
                      "\"enforced\" requires encryption, but this method does not encrypt. Choose "

@@ -95,7 +95,7 @@ class EvaluationCheck : public RuleCheck {
 
   /// Checks a default against its own block, as Terraform does before it applies overrides.
   void check_default_of(const BlockView& variable) {
-    const ValueReader value = variable.get("default");
+    const ValueReader value = variable.argument("default");
     if (!value.exists()) return;
     const EvaluatedArgument result = scope_.evaluate(value);
     if (!result.ok()) return;
@@ -110,7 +110,7 @@ class EvaluationCheck : public RuleCheck {
   /// Checks the default again after overrides have been applied.
   void check_merged_default(const BlockView& override_block) {
     const BlockView variable = module_.merged_block(override_block);
-    const ValueReader value = variable.get("default");
+    const ValueReader value = variable.argument("default");
     if (!value.exists()) return;
     const EvaluatedArgument result = scope_.evaluate(value);
     if (!result.ok()) return;
@@ -127,10 +127,10 @@ class EvaluationCheck : public RuleCheck {
 
   [[nodiscard]] std::optional<Finding> default_problem(const BlockView& variable,
                                                        const EvaluatedValue& value) const {
-    const bool nullable = variable.get("nullable").try_as<bool>().value_or(true);
+    const bool nullable = variable.argument("nullable").try_as<bool>().value_or(true);
     const EvaluatedMarks marks =
         is_secret(variable) ? EvaluatedMarks::sensitive : EvaluatedMarks::none;
-    const TypeConstraint& type = module_.constraint(variable.get("type"));
+    const TypeConstraint& type = module_.constraint(variable.argument("type"));
     std::optional<Finding> problem =
         detail::check_default(with_marks(value, marks), type, nullable);
     if (problem) note_quoted_keys(*problem, type, with_marks(value, marks));
@@ -191,9 +191,9 @@ class EvaluationCheck : public RuleCheck {
   void check_output_type(const BlockView& output, const ValueReader& source,
                          const EvaluatedValue& value) {
     const BlockView merged = module_.merged_block(output);
-    const ValueReader declared = merged.get("type");
+    const ValueReader declared = merged.argument("type");
     if (!declared.exists()) return;
-    const ValueReader own = output.get("type");
+    const ValueReader own = output.argument("type");
     if (const ParsedSyntax parsed = parse_expression(text_in(own));
         parsed.ok() && is_legacy_type(parsed.tree().root())) {
       return problems_.add({rules::invalid_type, "Invalid type specification",
@@ -220,7 +220,7 @@ class EvaluationCheck : public RuleCheck {
   /// Returns whether Terraform is certain to evaluate `error_message`. It skips the message when it
   /// validates a resource, and evaluates a variable's message only if the condition fails.
   [[nodiscard]] bool is_message_evaluated(const BlockView& top, const BlockView& body) const {
-    const ValueReader condition = body.get("condition");
+    const ValueReader condition = body.argument("condition");
     if (!condition.exists() || !refers_to_anything(condition)) return false;
     if (top.row() == grammar::check_block || top.row() == grammar::output_block) return true;
     return is_planning_ && body.row() != grammar::validation_block;
@@ -270,8 +270,8 @@ class EvaluationCheck : public RuleCheck {
   /// Checks the preconditions of an output, which fail as soon as their result is known. Terraform
   /// checks the results of other conditions only when it plans.
   void check_preconditions(const BlockView& output) {
-    for (const BlockView& precondition : output.blocks(grammar::precondition_block.name)) {
-      const ValueReader condition = precondition.get("condition");
+    for (const BlockView& precondition : output.static_blocks(grammar::precondition_block.name)) {
+      const ValueReader condition = precondition.argument("condition");
       if (!condition.exists() || !refers_to_anything(condition)) continue;
       const EvaluatedValue value =
           evaluate_condition(condition, scope_, scope_, part_of(condition), problems_, [&] {

@@ -88,7 +88,7 @@ class FeatureCheck : public RuleCheck {
 
   void check_type(const BlockView& variable) {
     if (module_.has(grammar::optional_attributes_since)) return;
-    const ValueReader type = variable.get("type");
+    const ValueReader type = variable.argument("type");
     if (!is_written_string(type)) return;
     const ParsedSyntax parsed = parse_expression(text_in(type));
     if (!parsed.ok()) return;

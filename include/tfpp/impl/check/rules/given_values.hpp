@@ -55,7 +55,7 @@ inline Finding with_message_of(Finding finding, const BlockView& condition,
                                const EvaluatedValue& message) {
   const std::string start = finding.detail;
   finding.detail += with_error_message(message);
-  if (const ValueReader text = condition.get("error_message");
+  if (const ValueReader text = condition.argument("error_message");
       text.exists() && refers_to_anything(text))
     SecretWording{finding.detail, start + '.'}.attach_to(finding);
   return finding;
@@ -167,7 +167,7 @@ class GivenValues {
     if (!variable.validated) return;
     for (const BlockView& validation : variable.validated.blocks()) {
       if (validation.row() != grammar::validation_block || problems.is_full()) continue;
-      const ValueReader condition = validation.get("condition");
+      const ValueReader condition = validation.argument("condition");
       // `ConditionCheck` already reports a condition without references.
       if (!condition.exists() || !refers_to_anything(condition)) continue;
       // With a mark, the evaluator would leave more results unknown.
@@ -180,7 +180,7 @@ class GivenValues {
           failed_validation(variable.block, validation, message_of(validation, variable, value)),
           part};
       problem.hides_source = variable.is_secret;
-      problem.error_message = node_of(validation.get("error_message"));
+      problem.error_message = node_of(validation.argument("error_message"));
       problems.add(std::move(problem));
     }
   }
@@ -205,7 +205,7 @@ class GivenValues {
   /// Returns the `error_message`, which is unknown if it might disclose a secret.
   EvaluatedValue message_of(const BlockView& validation, const Variable& variable,
                             const EvaluatedValue& value) {
-    const ValueReader text = validation.get("error_message");
+    const ValueReader text = validation.argument("error_message");
     if (!text.exists() || deep_marks_of(value) != EvaluatedMarks::none) return {};
     if (variable.is_secret && refers_to_anything(text)) return {};
     ScopeWithVariable scope(scope_, variable.block.label(0), value);

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/base/text/misspelling.hpp>
 #include <tfpp/impl/check/module/binding.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
+#include <tfpp/impl/meaning/evaluate/discarded_attributes.hpp>
 
 #include <cstddef>
 #include <map>
@@ -44,7 +44,7 @@ class IgnoredInputCheck : public RuleCheck {
     const BlockView declared = owner.find(grammar::variable_block.name, {name});
     if (!declared) return;
     variable_ = owner.merged_block(declared);
-    const EvaluatedType& type = owner.constraint(variable_.get("type")).type();
+    const EvaluatedType& type = owner.constraint(variable_.argument("type")).type();
     if (type.is_dynamic() || type.is_primitive()) return;
     reported_.clear();
     if (const EvaluatedArgument result = scope_.evaluate(source); result.ok())
@@ -54,10 +54,8 @@ class IgnoredInputCheck : public RuleCheck {
   /// @param source The value as it is written, or else the expression that it is part of.
   void check_parts(const EvaluatedValue& value, const EvaluatedType& type,
                    const ValueReader& source) {
-    const bool is_object = type.is(EvaluatedKind::object);
-    if (!value.has_content() || value.type().is_primitive() || type.is_primitive() ||
-        type.is_dynamic() || value.type().is_sequence() != type.is_sequence() ||
-        marks_of(value) != EvaluatedMarks::none || problems_.is_full())
+    if (!has_parts_of(value, type) || marks_of(value) != EvaluatedMarks::none ||
+        problems_.is_full())
       return;
     if (type.is_sequence()) return check_elements(value, type, source);
     std::map<std::string_view, ObjectMember> written;
@@ -67,39 +65,34 @@ class IgnoredInputCheck : public RuleCheck {
       const std::string& key = value.key(i);
       const auto member = written.find(key);
       const bool is_written = member != written.end();
-      if (is_object && type.find(key) == type.attributes().size()) {
-        report(key, value, type, is_written ? member->second.key : source, is_written);
+      if (const EvaluatedType* const part = type_of_part(value, type, i)) {
+        check_parts(value.elements()[i], *part, is_written ? member->second.value : source);
       } else {
-        check_parts(value.elements()[i],
-                    is_object ? type.attributes()[type.find(key)].type : type.element(),
-                    is_written ? member->second.value : source);
+        report(key, value, type, is_written ? member->second.key : source, is_written);
       }
     }
   }
 
   void check_elements(const EvaluatedValue& value, const EvaluatedType& type,
                       const ValueReader& source) {
-    if (!type.is_collection() && type.elements().size() != value.size()) return;
     std::vector<ValueReader> written;
     for (const ValueReader element : if_literal(source)) written.push_back(element);
     for (std::size_t i = 0; i < value.size(); ++i)
-      check_parts(value.elements()[i], type.is_collection() ? type.element() : type.elements()[i],
+      check_parts(value.elements()[i], *type_of_part(value, type, i),
                   written.size() == value.size() ? written[i] : source);
   }
 
   /// It is usual to pass a larger object from elsewhere, so only a slip is reported there.
   void report(const std::string& key, const EvaluatedValue& object, const EvaluatedType& type,
               const ValueReader& place, bool is_written) {
-    SimilarNames similar(key);
-    for (const EvaluatedType::Attribute& attribute : type.attributes())
-      if (object.find(attribute.name) == object.size()) similar.consider(attribute.name);
-    const bool is_slip = !similar.best().empty() && misspells_key(key, similar.best());
+    const std::string meant = similar_unset_attribute(key, object, type);
+    const bool is_slip = !meant.empty() && misspells_key(key, meant);
     if (key == comment_property || (!is_written && (!is_slip || !reported_.insert(key).second)))
       return;
-    Finding finding(
-        rules::ignored_attribute,
-        joined({"The type of ", variable_.address(), " has no attribute \"", key,
-                "\" here, so Terraform silently discards the value.", similar.suggestion()}));
+    Finding finding(rules::ignored_attribute,
+                    joined({"The type of ", variable_.address(), " has no attribute \"", key,
+                            "\" here, so Terraform silently discards the value.",
+                            meant.empty() ? "" : joined({" Did you mean \"", meant, "\"?"})}));
     finding.subject = key;
     finding.severity = Severity::warning;
     problems_.add_at_value(std::move(finding), part_of(place), is_secret_variable(variable_));

@@ -29,8 +29,8 @@ class ImportCheck {
 
   /// Checks an `import` block.
   void check(const BlockView& block) {
-    const ValueReader to = block.get("to");
-    const ValueReader id = block.get("id");
+    const ValueReader to = block.argument("to");
+    const ValueReader id = block.argument("id");
     const std::optional<ParsedSyntax> parsed = parse_bare_reference(to);
     std::optional<Target> target;
     if (parsed) target = read_target(parsed->tree().root());
@@ -40,7 +40,7 @@ class ImportCheck {
       return;
     }
     if (target && report_own_id(id, *target)) return;
-    const ValueReader for_each = block.get("for_each");
+    const ValueReader for_each = block.argument("for_each");
     if (!for_each.exists()) {
       check_id(id, scope_);
       return;
@@ -63,7 +63,7 @@ class ImportCheck {
                               CheckProblems& problems) {
     CheckProblems others;
     ImportCheck own(tree.root().facts.module, scope, others);
-    const ValueReader to = block.get("to");
+    const ValueReader to = block.argument("to");
     const std::optional<ParsedSyntax> parsed = parse_bare_reference(to);
     const std::optional<Target> target =
         parsed ? own.read_target(parsed->tree().root()) : std::nullopt;
@@ -71,7 +71,7 @@ class ImportCheck {
     const InstanceList& list = tree.instances(tree.root(), target->resource).list;
     bool is_missing = false;
     own.on_key_ = [&](const EvaluatedValue& key) { is_missing = is_missing || list.lacks(key); };
-    if (block.get("for_each").exists()) {
+    if (block.argument("for_each").exists()) {
       own.check(block);
     } else {
       own.check_to(to, *target, scope);
@@ -145,9 +145,9 @@ class ImportCheck {
   // identity
 
   void check_identity(const BlockView& block, const Target& target) {
-    const ValueReader identity = block.get("identity");
+    const ValueReader identity = block.argument("identity");
     if (!identity.exists()) return;
-    std::string_view name = provider_name(text_in(block.get("provider"))).name;
+    std::string_view name = provider_name(text_in(block.argument("provider"))).name;
     if (name.empty()) name = implied_local_name(target.type);
     if (target.resource) name = module_.schemas().local_name(target.resource);
     const ProviderSchema* provider = module_.schemas().provider(name);
@@ -209,8 +209,8 @@ class ImportCheck {
   bool check_to(const ValueReader& to, const Target& target, EvaluationHooks& scope) {
     // `AddressCheck` reports a resource that is not declared.
     if (!target.resource) return true;
-    const bool has_count = target.resource.get("count").exists();
-    const bool has_for_each = target.resource.get("for_each").exists();
+    const bool has_count = target.resource.argument("count").exists();
+    const bool has_for_each = target.resource.argument("for_each").exists();
     if (!target.key) {
       if (!has_count && !has_for_each) return true;
       return fail_instance(

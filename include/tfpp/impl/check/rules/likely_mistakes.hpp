@@ -106,7 +106,7 @@ class LikelyMistakeCheck : public RuleCheck {
   void check_labels(const BlockView& block) {
     const std::string_view type = block.label(0);
     const std::string_view name = block.label(1);
-    const bool is_provider_named = block.get("provider").exists();
+    const bool is_provider_named = block.argument("provider").exists();
     if (is_provider_named || !name.contains('_') || is_in_use(type, true)) return;
     const bool is_alike = provider_part(name) == provider_part(type);
     if (is_alike || is_utility_provider(provider_part(type)) ||

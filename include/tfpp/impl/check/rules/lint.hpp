@@ -19,8 +19,9 @@ class LintCheck : public RuleCheck {
   /// Warns about a sensitive variable with a default.
   void on_block(const BlockView& block) override {
     if (!is_row_named(block.row(), grammar::variable_block)) return;
-    const ValueReader default_value = block.get("default");
-    if (block.get("sensitive").try_as<bool>().value_or(false) && is_secret_value(default_value)) {
+    const ValueReader default_value = block.argument("default");
+    if (block.argument("sensitive").try_as<bool>().value_or(false) &&
+        is_secret_value(default_value)) {
       report_sensitive(part_of(default_value),
                        "The default of this sensitive variable is stored in the file as plain "
                        "text. Remove the default, and supply the value when you run Terraform.");

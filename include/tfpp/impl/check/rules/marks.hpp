@@ -120,9 +120,9 @@ class MarkCheck : public RuleCheck {
     for (const ArgumentView& argument : call.arguments()) {
       if (grammar::find_argument(call.row(), argument.name) != nullptr) continue;
       const BlockView variable = child->find(grammar::variable_block.name, {argument.name});
-      if (!variable || variable.get("ephemeral").try_as<bool>().value_or(false)) continue;
+      if (!variable || variable.argument("ephemeral").try_as<bool>().value_or(false)) continue;
       const ValueReader value = overrides_.get(call, argument);
-      if (!has_mark(marks_of(value, child->constraint(variable.get("type"))),
+      if (!has_mark(marks_of(value, child->constraint(variable.argument("type"))),
                     EvaluatedMarks::ephemeral))
         continue;
       problems_.add(ephemeral_argument(module_, call, argument.name), part_of(value));

@@ -23,14 +23,14 @@ class MetaArgumentCheck : public RuleCheck {
     // OpenTofu allows only one of `count`, `for_each` and `enabled`. The loader has already
     // reported a conflict between the first two.
     const std::string_view lifecycle = grammar::resource_lifecycle_block.name;
-    const ValueReader enabled = block.block(lifecycle).get("enabled");
+    const ValueReader enabled = block.static_block(lifecycle).argument("enabled");
     if (!enabled.exists()) return;
-    const bool has_count = block.get("count").exists();
-    if (has_count == block.get("for_each").exists()) return;
+    const bool has_count = block.argument("count").exists();
+    if (has_count == block.argument("for_each").exists()) return;
     if (grammar::find_argument(block.row(), "count") == nullptr) return;
     const std::string_view other = has_count ? "count" : "for_each";
     const DocumentPart first = name_part_of(block, other);
-    const DocumentPart second = name_part_of(block.block(lifecycle), "enabled");
+    const DocumentPart second = name_part_of(block.static_block(lifecycle), "enabled");
     problems_.add({rules::excluded_argument,
                    has_count ? "Invalid combination of \"count\" and \"enabled\""
                              : "Invalid combination of \"enabled\" and \"for_each\"",

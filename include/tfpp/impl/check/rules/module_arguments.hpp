@@ -42,7 +42,7 @@ class ModuleArgumentCheck : public RuleCheck {
       if (grammar::find_argument(call.row(), argument.name) == nullptr)
         check(argument.name, overrides_.get(call, argument));
     }
-    for (const BlockView& escape : call.blocks(grammar::argument_escape_block.name)) {
+    for (const BlockView& escape : call.static_blocks(grammar::argument_escape_block.name)) {
       for (const ArgumentView& argument : escape.arguments()) check(argument.name, argument.value);
     }
     if (overrides_.touch(call)) return;

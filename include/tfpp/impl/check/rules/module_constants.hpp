@@ -34,7 +34,7 @@ class ModuleConstantCheck : public RuleCheck {
     if (block.row() != grammar::module_block) return;
     check_arguments(block);
     for (const std::string_view argument : {"source", "version"}) {
-      if (!overrides_.replace(block, argument)) check(argument, block.get(argument));
+      if (!overrides_.replace(block, argument)) check(argument, block.argument(argument));
     }
   }
 
@@ -190,7 +190,7 @@ class ModuleConstantCheck : public RuleCheck {
   [[nodiscard]] bool is_unknown_variable(std::string_view name) const {
     const BlockView variable = module_.find(grammar::variable_block.name, {name});
     if (!variable) return false;
-    const ValueReader constant = variable.get("const");
+    const ValueReader constant = variable.argument("const");
     return !constant.exists() || constant.try_as<bool>() == false;
   }
 

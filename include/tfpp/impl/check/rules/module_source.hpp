@@ -30,7 +30,7 @@ class ModuleSourceCheck : public RuleCheck {
   /// Checks a top-level block, or the `module` block of a run.
   void on_block(const BlockView& block) override {
     if (block.row() != grammar::module_block && block.row() != grammar::run_module_block) return;
-    const ValueReader source = block.get("source");
+    const ValueReader source = block.argument("source");
     if (!source.exists()) return;
     // The loader reports this if the target reads sources literally.
     if (may_be_template(block) && (source.is_null() || source.is_list() || source.is_object())) {
@@ -70,7 +70,7 @@ class ModuleSourceCheck : public RuleCheck {
 
   /// Returns whether the call sets a version. If the target reads versions literally, null counts.
   [[nodiscard]] bool has_version(const BlockView& block) const {
-    const ValueReader version = block.get("version");
+    const ValueReader version = block.argument("version");
     return version.exists() && (!version.is_null() || !may_be_template(block));
   }
 

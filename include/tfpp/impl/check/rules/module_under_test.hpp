@@ -64,7 +64,7 @@ class ModuleUnderTest {
   /// @param condition the type of the nested blocks that can fail; empty if `block` can always fail
   static Expected classify(const BlockView& block, std::string_view condition) {
     if (!block) return Expected::is_missing;
-    const bool can_fail = condition.empty() || !block.blocks(condition).empty();
+    const bool can_fail = condition.empty() || !block.static_blocks(condition).empty();
     return can_fail ? Expected::can_fail : Expected::has_no_condition;
   }
   [[nodiscard]] Expected expected_resource(const ReferenceSteps& steps) const {
@@ -78,11 +78,12 @@ class ModuleUnderTest {
     const grammar::BlockType& row = declaring_block(kind);
     const BlockView block = module_.find(row.name, {steps[type], steps[type + 1]});
     if (!block || has_wrong_key(block, steps, type + 2)) return Expected::is_missing;
-    const std::vector<BlockView> lifecycles = block.blocks(grammar::resource_lifecycle_block.name);
+    const std::vector<BlockView> lifecycles =
+        block.static_blocks(grammar::resource_lifecycle_block.name);
     const bool can_fail =
         std::any_of(lifecycles.begin(), lifecycles.end(), [](const BlockView& lifecycle) {
-          return !lifecycle.blocks(grammar::precondition_block.name).empty() ||
-                 !lifecycle.blocks(grammar::postcondition_block.name).empty();
+          return !lifecycle.static_blocks(grammar::precondition_block.name).empty() ||
+                 !lifecycle.static_blocks(grammar::postcondition_block.name).empty();
         });
     return can_fail ? Expected::can_fail : Expected::has_no_condition;
   }
@@ -113,7 +114,7 @@ class ModulesUnderTest {
 
   /// Returns the module that `run` tests, or null if it is unknown.
   ModuleUnderTest* tested_by(const BlockView& run) {
-    const BlockView call = run.block(grammar::run_module_block.name);
+    const BlockView call = run.static_block(grammar::run_module_block.name);
     if (!call) return &own_;
     const std::optional<std::string> path = path_of(call);
     const ModuleFolder* folder = path ? folders_.find(*path) : nullptr;
@@ -123,20 +124,20 @@ class ModulesUnderTest {
 
   /// Reports a run whose module directory does not exist.
   void check_source(const BlockView& run) {
-    const BlockView call = run.block(grammar::run_module_block.name);
+    const BlockView call = run.static_block(grammar::run_module_block.name);
     const std::optional<std::string> path = call ? path_of(call) : std::nullopt;
     if (!path || folders_.find(*path) != nullptr) return;
     problems_.add({rules::unreadable_module,
                    joined({"The module directory ", *path, " for the run \"", run.label(0),
                            "\" does not exist. The source is relative to the module that the test "
                            "file belongs to, even if the file is in the tests directory."})},
-                  part_of(call.get("source")));
+                  part_of(call.argument("source")));
   }
 
  private:
   /// Returns the directory of a run's module, if its source is a local path that can be resolved.
   [[nodiscard]] std::optional<std::string> path_of(const BlockView& call) const {
-    const auto source = call.get("source").try_as<std::string>();
+    const auto source = call.argument("source").try_as<std::string>();
     if (!source || !is_local_source(*source) || !is_in_its_folder()) return std::nullopt;
     return ModuleFolders::path_of(module_.folder(), *source);
   }

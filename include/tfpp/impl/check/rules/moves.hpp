@@ -53,8 +53,8 @@ class MoveCheck : public RuleCheck {
   /// Terraform destroys an object that is moved to an undeclared address. A save notices that in
   /// local modules, but it does not read the installed ones.
   void check_target(const BlockView& block) {
-    const auto from = InstanceAddress::parse(text_in(block.get("from")));
-    const auto to = InstanceAddress::parse(text_in(block.get("to")));
+    const auto from = InstanceAddress::parse(text_in(block.argument("from")));
+    const auto to = InstanceAddress::parse(text_in(block.argument("to")));
     if (!from || !to || to->steps.size() == 1 || module_.folder().empty()) return;
     const CheckedModule* module = &module_;
     bool is_installed = false;
@@ -67,13 +67,13 @@ class MoveCheck : public RuleCheck {
         problem = problem_at(declared, prefix_of(*to, i + 1), is_last ? &*from : nullptr);
       if (!declared || !to->steps[i].is_module()) break;
       const ModuleFolder* const child =
-          context_.folders.locate(*module, declared, text_in(declared.get("source"))).folder;
+          context_.folders.locate(*module, declared, text_in(declared.argument("source"))).folder;
       if (child == nullptr || child->module() == nullptr) return;
       is_installed = is_installed || (child->is_installed() && !is_last);
       module = child->module();
     }
     if (is_installed && !problem.empty())
-      problems_.add({rules::undeclared_move_target, problem}, part_of(block.get("to")),
+      problems_.add({rules::undeclared_move_target, problem}, part_of(block.argument("to")),
                     Severity::warning);
   }
 
@@ -83,7 +83,7 @@ class MoveCheck : public RuleCheck {
     const auto [starts, is_new] = starts_.try_emplace(&module);
     for (const BlockView& block : is_new ? module.merged().blocks() : std::vector<BlockView>()) {
       if (block.row() != grammar::moved_block && block.row() != grammar::removed_block) continue;
-      if (const auto from = InstanceAddress::parse(text_in(block.get("from"))))
+      if (const auto from = InstanceAddress::parse(text_in(block.argument("from"))))
         starts->second.add(from->steps.back().key.empty() ? with_last_key(*from, any_key) : *from);
     }
     address.steps.erase(address.steps.begin(),
@@ -100,8 +100,8 @@ class MoveCheck : public RuleCheck {
     if (!declared)
       return joined(
           {name, " is not declared, so Terraform would destroy the object. Correct the address."});
-    const bool has_count = declared.get("count").exists();
-    const bool has_keys = has_count || declared.get("for_each").exists();
+    const bool has_count = declared.argument("count").exists();
+    const bool has_keys = has_count || declared.argument("for_each").exists();
     if (has_keys ? !key.empty() && has_count != key.starts_with("[\"") : key.empty()) return {};
     if (!has_keys)
       return joined({name,
@@ -126,7 +126,7 @@ class MoveCheck : public RuleCheck {
   }
 
   void check_removed(const BlockView& block) {
-    const auto from = InstanceAddress::parse(text_in(block.get("from")));
+    const auto from = InstanceAddress::parse(text_in(block.argument("from")));
     if (!from || *from != from->without_keys()) return;
     const CheckedModule* module = &module_;
     BlockView declared;

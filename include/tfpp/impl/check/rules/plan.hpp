@@ -57,8 +57,9 @@ class PlanCheck : public RuleCheck {
       const grammar::BlockType& row = block.row();
       if (row == grammar::module_block) return true;
       if (row != grammar::resource_block && row != grammar::data_block) continue;
-      const bool is_repeated = block.get("count").exists() || block.get("for_each").exists();
-      if (is_repeated || block.block(grammar::resource_lifecycle_block.name)) return true;
+      const bool is_repeated =
+          block.argument("count").exists() || block.argument("for_each").exists();
+      if (is_repeated || block.static_block(grammar::resource_lifecycle_block.name)) return true;
     }
     return false;
   }
@@ -119,7 +120,7 @@ class PlanCheck : public RuleCheck {
         TriggerFindings::report(tree, tree.root(), block);
     }
     for (const BlockView& block : tree.root().facts.written(grammar::import_block)) {
-      if (knows_instances() && !reported_.contains(node_of(block.get("to"))))
+      if (knows_instances() && !reported_.contains(node_of(block.argument("to"))))
         ImportCheck::check_instances(tree, scope, block, problems_);
     }
     for (CheckProblem& problem : std::exchange(found.list(), {})) {

@@ -42,27 +42,27 @@ class PlannedTypeCheck : public RuleCheck {
   void check_block(const BlockView& block) {
     const grammar::BlockType& row = block.row();
     if (row == grammar::variable_block) {
-      for (const BlockView& validation : block.blocks(grammar::validation_block.name)) {
-        check_conversion(validation.get("condition"), EvaluatedType::boolean(),
+      for (const BlockView& validation : block.static_blocks(grammar::validation_block.name)) {
+        check_conversion(validation.argument("condition"), EvaluatedType::boolean(),
                          rules::invalid_validation_result);
       }
     } else if (row == grammar::check_block) {
-      for (const BlockView& assertion : block.blocks(grammar::assert_block.name))
-        check_assertion(assertion.get("condition"));
+      for (const BlockView& assertion : block.static_blocks(grammar::assert_block.name))
+        check_assertion(assertion.argument("condition"));
     } else if (row == grammar::locals_block || row == grammar::output_block) {
       check_arguments(block);
       check_preconditions(block);
     } else if (row == grammar::resource_block || row == grammar::data_block ||
                row == grammar::module_block) {
       if (!overrides_.replace(block, "count"))
-        check_conversion(block.get("count"), EvaluatedType::number(), rules::value_type);
+        check_conversion(block.argument("count"), EvaluatedType::number(), rules::value_type);
       const ValueReader source = InstanceList::source_in(module_.merged_block(block));
       const auto admits = [](std::size_t count) { return count <= InstanceList::most_checked; };
       if (source.exists() &&
           !InstanceList::of(source, scope_.evaluate(source).value, admits).has_any())
         return;
       check_arguments(block);
-      for (const BlockView& lifecycle : block.blocks(grammar::resource_lifecycle_block.name))
+      for (const BlockView& lifecycle : block.static_blocks(grammar::resource_lifecycle_block.name))
         check_preconditions(lifecycle);
     }
   }
@@ -79,7 +79,7 @@ class PlannedTypeCheck : public RuleCheck {
       check_templates(value);
       if (child == nullptr) return;
       if (const BlockView variable = child->find(grammar::variable_block.name, {name})) {
-        check_conversion(value, constraint_of(variable.get("type")).type(),
+        check_conversion(value, constraint_of(variable.argument("type")).type(),
                          rules::invalid_variable_value);
       }
     });
@@ -146,8 +146,8 @@ class PlannedTypeCheck : public RuleCheck {
   // Values that are never bools or numbers.
 
   void check_preconditions(const BlockView& block) {
-    for (const BlockView& precondition : block.blocks(grammar::precondition_block.name)) {
-      const ValueReader condition = precondition.get("condition");
+    for (const BlockView& precondition : block.static_blocks(grammar::precondition_block.name)) {
+      const ValueReader condition = precondition.argument("condition");
       if (condition.exists() && refers_to_anything(condition)) check_condition_type(condition);
     }
   }

@@ -49,7 +49,7 @@ class ProviderBodyCheck {
     if (overrides_.touch(block) && !overridden_.insert(block.address()).second) return true;
     attributes_.emplace(module_, block, scope_, report_);
     const BlockView config = block.row().content == grammar::Content::closed
-                                 ? block.block(grammar::config_block.name)
+                                 ? block.static_block(grammar::config_block.name)
                                  : BlockView();
     Body body{schema, config ? config : block, scope_.types().is_legacy(schema)};
     const std::vector<BlockView> parts = overrides_.with_overrides(block);
@@ -243,7 +243,7 @@ class ProviderBodyCheck {
 
   void add_dynamic(Body& body, const BlockView& dynamic, SchemaItem schema) {
     if (!check_generated_type(body, dynamic, schema)) return;
-    const ValueReader for_each = dynamic.get("for_each");
+    const ValueReader for_each = dynamic.argument("for_each");
     const EvaluatedArgument result = scope_.evaluate(for_each);
     for (const ValueProblem& problem : result.problems)
       report_.value_error(to_check_problem(problem));
@@ -277,7 +277,7 @@ class ProviderBodyCheck {
   }
 
   bool check_label_count(const BlockView& dynamic, SchemaItem schema) {
-    const ValueReader labels = dynamic.get("labels");
+    const ValueReader labels = dynamic.argument("labels");
     const auto reject = [&](std::string_view summary, const DocumentPart& part,
                             std::string_view remedy) {
       Finding finding(rules::dynamic_labels, summary,
@@ -304,7 +304,7 @@ class ProviderBodyCheck {
 
   void expand(Body& body, const BlockView& dynamic, SchemaItem schema, const EvaluatedValue& all) {
     Use& use = body.uses[schema.name()];
-    const BlockView content = dynamic.block(grammar::dynamic_content_block.name);
+    const BlockView content = dynamic.static_block(grammar::dynamic_content_block.name);
     const auto generate = [&](const EvaluatedValue& iterator) {
       scope_.with_iterator(iterator_of(dynamic), iterator, [&] {
         if (schema.nesting() == NestingMode::map) check_label(body, dynamic, schema);
@@ -341,13 +341,13 @@ class ProviderBodyCheck {
     };
     return depends(label, [&](const SyntaxNode& reference) {
       return reference.text() == iterator_of(dynamic)
-                 ? depends(dynamic.get("for_each"), is_variable)
+                 ? depends(dynamic.argument("for_each"), is_variable)
                  : is_variable(reference);
     });
   }
 
   void check_label(Body& body, const BlockView& dynamic, SchemaItem schema) {
-    const ValueReader source = if_literal(dynamic.get("labels"))[0];
+    const ValueReader source = if_literal(dynamic.argument("labels"))[0];
     const EvaluatedArgument result = scope_.evaluate(source);
     for (const ValueProblem& problem : result.problems)
       report_.value_error(to_check_problem(problem));
@@ -406,7 +406,7 @@ class ProviderBodyCheck {
       if (!schema.type().is_collection())
         return report_.name_error(*finding, part_of(surplus, DocumentPart::definition));
       const BlockView own = surplus.row() == grammar::dynamic_block
-                                ? surplus.block(grammar::dynamic_content_block.name)
+                                ? surplus.static_block(grammar::dynamic_content_block.name)
                                 : surplus;
       report_.value_error(*finding, part_of(own ? own : surplus, DocumentPart::closing));
     }

@@ -33,7 +33,7 @@ class ProviderCheck : public RuleCheck {
       names_.emplace(module_.provider_key({name, {}}), name);
     });
     for (const BlockView& provider : module_.merged().blocks(grammar::provider_block.name)) {
-      const std::string alias = provider.get("alias").try_as<std::string>().value_or("");
+      const std::string alias = provider.argument("alias").try_as<std::string>().value_or("");
       configured_.insert(module_.provider_key({provider.label(0), alias}));
     }
     for_each_version_constraint(module_.merged(), [&](std::string_view, const ValueReader& value) {
@@ -58,24 +58,24 @@ class ProviderCheck : public RuleCheck {
     const bool is_resource = row == grammar::resource_block || row == grammar::data_block;
     const bool is_other = row == grammar::ephemeral_block || row == grammar::import_block;
     if (is_resource || is_other) {
-      const ValueReader provider = module_.merged_block(block).get("provider");
+      const ValueReader provider = module_.merged_block(block).argument("provider");
       if (provider.exists()) check_configuration(block, provider);
       if (is_resource && !provider.exists()) check_implied(block);
     }
     if (row == grammar::module_block) {
-      const ValueReader passed = block.get("providers");
+      const ValueReader passed = block.argument("providers");
       // If two calls have the same name, this finds the first, which may have no `providers`.
-      const ValueReader merged = module_.merged_block(block).get("providers");
+      const ValueReader merged = module_.merged_block(block).argument("providers");
       const bool counts = passed.exists() && is_root_ && module_.is_whole() && merged.exists() &&
                           merged.json() == passed.json();
       for (const ObjectMember& member : if_literal(passed).members())
         if (check_instance_key(member.value, row.name) && counts) check_passed(member.value);
     }
     if (row != grammar::check_block) return;
-    for (const BlockView& data : block.blocks(grammar::scoped_data_block.name)) {
+    for (const BlockView& data : block.static_blocks(grammar::scoped_data_block.name)) {
       if (data.row() != grammar::scoped_data_block) continue;
-      check_configuration(data, data.get("provider"));
-      if (!data.get("provider").exists()) check_implied(data);
+      check_configuration(data, data.argument("provider"));
+      if (!data.argument("provider").exists()) check_implied(data);
     }
   }
 
@@ -133,7 +133,7 @@ class ProviderCheck : public RuleCheck {
 
   /// @param provider the block's `provider` argument, with overrides applied
   void check_configuration(const BlockView& block, const ValueReader& provider) {
-    const ValueReader own = block.get("provider");
+    const ValueReader own = block.argument("provider");
     if (!own.exists() || !module_.is_whole() || text_in(own) != text_in(provider)) return;
     const bool is_import = block.row() == grammar::import_block;
     if (!is_import && !check_instance_key(own, grammar::resource_block.name)) return;
@@ -160,7 +160,7 @@ class ProviderCheck : public RuleCheck {
     const std::string wanted = joined({name.name, ".", name.alias});
     const std::string nearby = module_.suggest(wanted, [&](const auto& consider) {
       for (const BlockView& other : module_.merged().blocks(grammar::provider_block.name)) {
-        if (const auto alias = other.get("alias").template try_as<std::string>())
+        if (const auto alias = other.argument("alias").template try_as<std::string>())
           consider(joined({other.label(0), ".", *alias}));
       }
     });
@@ -178,7 +178,7 @@ class ProviderCheck : public RuleCheck {
       for (const BlockView& call : caller.merged().blocks(grammar::module_block.name)) {
         if (folders_.child_of(caller, call) != &module_) continue;
         std::set<ProviderKey> common;
-        for (const ObjectMember& member : if_literal(call.get("providers")).members()) {
+        for (const ObjectMember& member : if_literal(call.argument("providers")).members()) {
           ProviderKey key = module_.provider_key(provider_name(member.name));
           if (!passed_ || passed_->contains(key)) common.insert(std::move(key));
         }

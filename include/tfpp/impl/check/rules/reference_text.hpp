@@ -161,7 +161,7 @@ class ReferenceTextCheck : public RuleCheck {
     const auto named = by_name_.find(address.type);
     return named != by_name_.end() &&
            (grammar::has_word("arn id name self_link url", address.name) ||
-            named->second.get(address.name).exists() ||
+            named->second.argument(address.name).exists() ||
             module_.schemas().of(named->second)[address.name]);
   }
 

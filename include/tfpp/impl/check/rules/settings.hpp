@@ -39,7 +39,7 @@ class SettingsCheck : public RuleCheck {
  private:
   static bool has_required_version(const Document& document) {
     for (const BlockView& block : document.blocks(grammar::terraform_block.name))
-      if (block.get("required_version").exists()) return true;
+      if (block.argument("required_version").exists()) return true;
     return false;
   }
 
@@ -52,14 +52,14 @@ class SettingsCheck : public RuleCheck {
   [[nodiscard]] bool is_effective(const BlockView& backend) const {
     bool found = false;
     for (const BlockView& block : module_.merged().blocks(grammar::terraform_block.name)) {
-      const BlockView merged = block.block(grammar::backend_block.name);
+      const BlockView merged = block.static_block(grammar::backend_block.name);
       found = found || (merged && merged.label(0) == backend.label(0));
     }
     return found;
   }
 
   void check_backend(const BlockView& block) {
-    const BlockView backend = block.block(grammar::backend_block.name);
+    const BlockView backend = block.static_block(grammar::backend_block.name);
     if (!backend || is_backend(backend.label(0)) || !is_effective(backend)) return;
     const std::string nearby = module_.suggest(backend.label(0), [](const auto& consider) {
       for (const BackendRow& row : backend_rows) consider(row.type);
@@ -81,7 +81,7 @@ class SettingsCheck : public RuleCheck {
   }
 
   void check_required_version(const BlockView& block) {
-    const ValueReader value = block.get("required_version");
+    const ValueReader value = block.argument("required_version");
     if (!value.exists()) return;
     const std::string constraint = text_of_constraint(value);
     if (!is_version_constraint(constraint)) return;

@@ -21,9 +21,9 @@ namespace tfpp::detail {
 inline std::unordered_set<std::string> static_variables(const CheckedModule& module) {
   std::vector<ValueReader> pending;
   for (const BlockView& block : module.merged().blocks()) {
-    if (block.row() == grammar::provider_block) pending.push_back(block.get("for_each"));
+    if (block.row() == grammar::provider_block) pending.push_back(block.argument("for_each"));
     if (block.row() == grammar::module_block)
-      pending.insert(pending.end(), {block.get("source"), block.get("version")});
+      pending.insert(pending.end(), {block.argument("source"), block.argument("version")});
   }
   std::unordered_map<std::string_view, ValueReader> locals;
   for (const ArgumentView& local : module.merged().locals())

@@ -68,7 +68,7 @@ class TestFileNames {
     }
   }
   void add_provider(const BlockView& block) {
-    const std::string alias = block.get("alias").try_as<std::string>().value_or("");
+    const std::string alias = block.argument("alias").try_as<std::string>().value_or("");
     providers_.insert(joined({block.label(0), ".", alias}));
   }
 
@@ -107,7 +107,7 @@ class TestFileCheck : public RuleCheck {
       module = modules_.tested_by(block);
       modules_.check_source(block);
       check_providers(names, block);
-      if (const BlockView call = block.block(grammar::run_module_block.name))
+      if (const BlockView call = block.static_block(grammar::run_module_block.name))
         ModuleSourceCheck(module_, problems_).on_block(call);
     }
     check_mock_values(block);
@@ -156,7 +156,7 @@ class TestFileCheck : public RuleCheck {
   }
 
   void check_providers(const TestFileNames& names, const BlockView& run) {
-    for (const ObjectMember& member : if_literal(run.get("providers")).members()) {
+    for (const ObjectMember& member : if_literal(run.argument("providers")).members()) {
       if (!is_written_string(member.value)) continue;
       const std::string_view text = text_in(member.value);
       if (names.has_provider(provider_name(text))) continue;
@@ -262,7 +262,7 @@ class TestFileCheck : public RuleCheck {
     if (!is_given_variable) module->references().check_reference(expression, steps);
   }
   static bool has_own_variable(const BlockView& run, std::string_view name) {
-    return run.block(grammar::variables_block.name).get(name).exists();
+    return run.static_block(grammar::variables_block.name).argument(name).exists();
   }
 
   void check_run(const TestFileNames& names, const CheckedExpression& expression,

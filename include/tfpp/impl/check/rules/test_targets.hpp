@@ -23,7 +23,7 @@ class TestTargetCheck {
   /// Checks the `target` of an `override_*` block.
   /// @param is_known whether the module under test is the module being checked
   void check_override(const BlockView& block, bool is_known) {
-    const ValueReader value = block.get("target");
+    const ValueReader value = block.argument("target");
     with_target(value, [&](const TargetAddress& target) {
       if (!can_override(block, target)) {
         return problems_.add({rules::invalid_override_target,
@@ -50,9 +50,9 @@ class TestTargetCheck {
 
   /// Checks `target` and `replace` in `plan_options`.
   void check_options(const BlockView& options) {
-    for (const ValueReader value : if_literal(options.get("target")))
+    for (const ValueReader value : if_literal(options.argument("target")))
       with_target(value, [](const TargetAddress&) {});
-    for (const ValueReader value : if_literal(options.get("replace"))) {
+    for (const ValueReader value : if_literal(options.argument("replace"))) {
       with_target(value, [&](const TargetAddress& target) {
         if (target.kind == AddressKind::module) report_address(value);
       });

@@ -49,7 +49,7 @@ class TypedValues final : public CertainValues {
       // This ends the recursion if for_each itself refers to each.value.
       each_value_.emplace();
       const EvaluatedValue all =
-          evaluate(names_.module().facts.module.merged_block(block_).get("for_each")).value;
+          evaluate(names_.module().facts.module.merged_block(block_).argument("for_each")).value;
       EvaluatedValue one = EvaluatedValue::unknown(all.type().shared_element());
       for (const EvaluatedMarks mark : {EvaluatedMarks::sensitive, EvaluatedMarks::ephemeral}) {
         bool is_shared = all.size() != 0;

@@ -95,10 +95,10 @@ class UnevaluatedParts : public RuleCheck {
   }
 
   bool is_in_id_without_elements(const BlockView& import, const DocumentPart& part) {
-    if (module_.is_for_opentofu() || !import.get("for_each").exists() ||
+    if (module_.is_for_opentofu() || !import.argument("for_each").exists() ||
         argument_around(import, part) != "id")
       return false;
-    const EvaluatedValue all = scope_.evaluate(import.get("for_each")).value;
+    const EvaluatedValue all = scope_.evaluate(import.argument("for_each")).value;
     return all.has_content() && !all.type().is_primitive() && all.size() == 0;
   }
 
@@ -113,8 +113,8 @@ class UnevaluatedParts : public RuleCheck {
   void find_latent(const BlockView& body, std::vector<DocumentPart>& out) {
     for_each_block_in(body, [&](const BlockView& nested) {
       if (nested.row() != grammar::dynamic_block) return find_latent(nested, out);
-      const EvaluatedValue all = scope_.evaluate(nested.get("for_each")).value;
-      const BlockView content = nested.block(grammar::dynamic_content_block.name);
+      const EvaluatedValue all = scope_.evaluate(nested.argument("for_each")).value;
+      const BlockView content = nested.static_block(grammar::dynamic_content_block.name);
       if (!content) return;
       if (all.size() == 0) return out.push_back(part_of(content));
       scope_.with_iterator(iterator_of(nested), iterator_at(all, 0),
@@ -130,7 +130,7 @@ class UnevaluatedParts : public RuleCheck {
   }
 
   bool is_in_unused_provider_meta(const BlockView& settings, const DocumentPart& part) {
-    for (const BlockView& meta : settings.blocks(grammar::provider_meta_block.name)) {
+    for (const BlockView& meta : settings.static_blocks(grammar::provider_meta_block.name)) {
       if (!is_in_body(part, meta) || !module_.is_whole()) continue;
       if (!local_names_) {
         local_names_.emplace();
@@ -146,7 +146,7 @@ class UnevaluatedParts : public RuleCheck {
 
   static bool is_in_validation_message(const BlockView& variable, const DocumentPart& part) {
     const grammar::BlockType& row = grammar::validation_block;
-    for (const BlockView& validation : variable.blocks(row.name)) {
+    for (const BlockView& validation : variable.static_blocks(row.name)) {
       if (is_within(part, part_of(validation)))
         return grammar::role_of(row, argument_around(validation, part)) ==
                grammar::Role::error_message;
@@ -155,8 +155,8 @@ class UnevaluatedParts : public RuleCheck {
   }
 
   static bool is_in_part_of_removed(const BlockView& removed, const DocumentPart& part) {
-    if (is_within(part, part_of(removed.block(grammar::connection_block.name)))) return true;
-    for (const BlockView& provisioner : removed.blocks(grammar::provisioner_block.name))
+    if (is_within(part, part_of(removed.static_block(grammar::connection_block.name)))) return true;
+    for (const BlockView& provisioner : removed.static_blocks(grammar::provisioner_block.name))
       if (is_in_body(part, provisioner)) return true;
     return false;
   }
@@ -167,14 +167,14 @@ class UnevaluatedParts : public RuleCheck {
     const auto [at, is_new] = connections_.try_emplace(node_of(block));
     Connections& found = at->second;
     if (is_new) {
-      found.outer = block.block(grammar::connection_block.name);
-      if (resource.block(grammar::connection_block.name))
-        found.provisioners = block.blocks(grammar::provisioner_block.name);
+      found.outer = block.static_block(grammar::connection_block.name);
+      if (resource.static_block(grammar::connection_block.name))
+        found.provisioners = block.static_blocks(grammar::provisioner_block.name);
     }
     if (is_within(part, part_of(found.outer)))
       return !is_inherited_by_provisioner(resource, argument_around(found.outer, part));
     for (const BlockView& provisioner : found.provisioners) {
-      const BlockView own = provisioner.block(grammar::connection_block.name);
+      const BlockView own = provisioner.static_block(grammar::connection_block.name);
       if (is_within(part, part_of(own))) return is_unknown_argument(argument_around(own, part));
     }
     return false;

@@ -75,9 +75,9 @@ class UnusedCheck : public RuleCheck {
 
   /// Returns whether a data source has conditions, which make it useful even if it is unreferenced.
   static bool has_conditions(const BlockView& data) {
-    const BlockView lifecycle = data.block(grammar::data_lifecycle_block.name);
-    return lifecycle.block(grammar::precondition_block.name).exists() ||
-           lifecycle.block(grammar::postcondition_block.name).exists();
+    const BlockView lifecycle = data.static_block(grammar::data_lifecycle_block.name);
+    return lifecycle.static_block(grammar::precondition_block.name).exists() ||
+           lifecycle.static_block(grammar::postcondition_block.name).exists();
   }
 
   void report(const DocumentPart& part, const Rule& rule, const std::string& address) {

@@ -90,8 +90,11 @@ class BlockSearch {
     return !outcomes.undecided.empty() || !left_out_.empty();
   }
 
-  [[nodiscard]] testing::Verdict undecided(std::string_view question,
-                                           const Outcomes& outcomes) const;
+  /// @param so_far what the search has found without the parts that were left out
+  [[nodiscard]] testing::Verdict undecided(std::string_view question, const Outcomes& outcomes,
+                                           std::string_view so_far = {}) const;
+  /// Says how the nearest of the differing candidates differs.
+  [[nodiscard]] std::string closest(const Outcomes& outcomes) const;
 
   [[nodiscard]] std::string details(const std::vector<Outcome>& outcomes) const;
 

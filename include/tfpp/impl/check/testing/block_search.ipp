@@ -45,7 +45,7 @@ TFPP_INLINE testing::Verdict BlockSearch::decide(Quantifier quantifier, std::siz
   const bool is_all = quantifier == Quantifier::all;
   const bool is_count = quantifier == Quantifier::exactly;
   testing::Verdict verdict = is_count ? exactly(count) : is_all ? all() : none();
-  if (!verdict || (is_count && count != 0)) return verdict;
+  if (!verdict.passed() || (is_count && count != 0)) return verdict;
   for (const Candidate& other : others_) {
     if (!is_all && compared(other).matches())
       return testing::Verdict::cannot_tell(joined(
@@ -78,8 +78,14 @@ TFPP_INLINE testing::Verdict BlockSearch::some() const {
     outcomes.matching.front().record.commit();
     return {true, joined({text::printable(candidate.address), " matches"})};
   }
-  if (is_open(outcomes)) return undecided(joined({article(), description_, " matches"}), outcomes);
-  if (candidates_.empty()) return {false, nothing_found_()};
+  const std::string question = joined({article(), description_, " matches"});
+  if (!outcomes.undecided.empty()) return undecided(question, outcomes);
+  std::string reason = candidates_.empty() ? nothing_found_() : closest(outcomes);
+  if (!is_open(outcomes)) return {false, std::move(reason)};
+  return undecided(question, outcomes, reason);
+}
+
+TFPP_INLINE std::string BlockSearch::closest(const Outcomes& outcomes) const {
   const Outcome& nearest =
       *std::ranges::min_element(outcomes.differing, [](const Outcome& a, const Outcome& b) {
         return a.record.mismatches().size() < b.record.mismatches().size();
@@ -90,7 +96,7 @@ TFPP_INLINE testing::Verdict BlockSearch::some() const {
                             : joined({"no ", description_, " matches; the closest of ",
                                       std::to_string(candidates_.size()), " is ", name, ":"});
   append(message, nearest.record.mismatches(), "\n  ");
-  return {false, std::move(message)};
+  return message;
 }
 
 TFPP_INLINE testing::Verdict BlockSearch::all() const {
@@ -186,10 +192,11 @@ TFPP_INLINE std::uint64_t BlockSearch::total_of(const std::vector<Outcome>& outc
 }
 
 TFPP_INLINE testing::Verdict BlockSearch::undecided(std::string_view question,
-                                                    const Outcomes& outcomes) const {
-  return testing::Verdict::cannot_tell(
-      joined({"cannot tell whether ", question, ":", details(outcomes.undecided),
-              left_out_.empty() ? "" : "\n  ", left_out_}));
+                                                    const Outcomes& outcomes,
+                                                    std::string_view so_far) const {
+  return testing::Verdict::cannot_tell(joined(
+      {"cannot tell whether ", question, ":", so_far.empty() ? "" : "\n  in the searched blocks, ",
+       so_far, details(outcomes.undecided), left_out_.empty() ? "" : "\n  ", left_out_}));
 }
 
 TFPP_INLINE std::string BlockSearch::details(const std::vector<Outcome>& outcomes) const {

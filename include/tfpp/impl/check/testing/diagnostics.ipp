@@ -92,7 +92,7 @@ TFPP_INLINE Verdict has_diagnostic(const Subject& subject, std::string_view rule
   Verdict verdict = has_diagnostic(found, rule, address);
   const bool has_gaps = detail::unchecked_folders(found) != 0 ||
                         (detail::covers_modules(subject) && !found.notes().empty());
-  if (verdict || (subject.problem().empty() && !has_gaps)) return verdict;
+  if (verdict.passed() || (subject.problem().empty() && !has_gaps)) return verdict;
   return testing::Verdict::cannot_tell(verdict.message());
 }
 TFPP_INLINE Verdict has_diagnostic(const ModuleFiles& files, std::string_view rule,

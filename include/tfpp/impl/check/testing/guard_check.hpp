@@ -274,10 +274,7 @@ struct GuardCheck {
                                   : joined({"the schemas have no such ", row_of(*kind).noun});
     for (const std::string_view other : present) {
       const bool lacks_provider = schemas != nullptr && other.substr(other.find('_') + 1) == plain;
-      // `acme_rules` may be a real type beside `acme_rule`, so a plural is a mistake only if the
-      // guard expects such objects to exist.
-      const bool is_plural =
-          presumes_object && kind == SchemaKind::resource && is_plural_of(type, other);
+      const bool is_plural = kind == SchemaKind::resource && is_plural_of(type, other);
       const bool is_cut_off = type.ends_with('_') && other.starts_with(type);
       if (lacks_provider || is_plural || is_cut_off || misspells(plain, other))
         return doubt(type, cause, other, !is_starred);

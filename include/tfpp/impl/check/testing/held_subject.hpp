@@ -107,7 +107,7 @@ class HeldSubject {
 
   void follow_calls(const LoadedDirectory& directory) {
     for (const BlockView& call : directory.partial().blocks(grammar::module_block.name)) {
-      const std::string source = call.get("source").try_as<std::string>().value_or("");
+      const std::string source = call.argument("source").try_as<std::string>().value_or("");
       if (is_local_source(source)) reach(called_folder(directory.path(), source));
     }
   }

@@ -32,8 +32,8 @@ struct Judgment {
     std::string message = without_passwords(verdict.message());
     if (verdict.undecided()) return testing::Verdict::cannot_tell(std::move(message));
     for (const std::string& warning : warnings) message += "\nwarning: " + text::printable(warning);
-    testing::Verdict whole(static_cast<bool>(verdict), message + remarks);
-    if (whole && !warnings.empty())
+    testing::Verdict whole(verdict.passed(), message + remarks);
+    if (whole.passed() && !warnings.empty())
       static_cast<void>(std::fputs(joined({"tfpp: ", whole.message(), "\n"}).c_str(), stderr));
     return whole;
   }

@@ -23,6 +23,9 @@
 
 namespace tfpp::detail {
 
+inline constexpr std::string_view advice_on_modules =
+    "to test only the subject's own blocks, add .without_modules() to the selector";
+
 /// The local and installed modules that a directory calls, at any depth. Each is read and searched
 /// once, however often it is called.
 class ModuleTree {
@@ -81,8 +84,7 @@ class ModuleTree {
     std::string out = left_out_;
     if (left_out_count_ > most_shown)
       out += joined({"and ", std::to_string(left_out_count_ - most_shown), " more\n  "});
-    if (held_ != nullptr) return out += "to test only the blocks of one file, pass its document";
-    return out += "to test only the directory's own blocks, pass *load_directory(path)";
+    return out += advice_on_modules;
   }
 
  private:
@@ -132,7 +134,7 @@ class ModuleTree {
   /// Adds the module that `call` refers to, or returns why it cannot.
   std::string follow(TreeNode& caller, const BlockView& call, std::string_view address,
                      std::size_t depth) {
-    const std::string source = call.get("source").try_as<std::string>().value_or("");
+    const std::string source = call.argument("source").try_as<std::string>().value_or("");
     const std::string& from = caller.directory->path();
     const std::string key = joined({caller.key, call.label(0)});
     const bool is_local = is_local_source(source);
@@ -178,8 +180,8 @@ class ModuleTree {
     std::string reason = "its module is not installed";
     if (!on_disk_.empty()) {
       if (!manifest_) manifest_.emplace(on_disk_);
-      const std::string_view version = text_in(call.get("version"));
-      ModuleManifest::Found found = manifest_->find(key, text_in(call.get("source")),
+      const std::string_view version = text_in(call.argument("version"));
+      ModuleManifest::Found found = manifest_->find(key, text_in(call.argument("source")),
                                                     is_version_constraint(version) ? version : "");
       if (!found.directory.empty()) path = ModuleFolders::path_of(on_disk_, found.directory);
       if (!path.empty() && folders_->find(path) != nullptr) return {};

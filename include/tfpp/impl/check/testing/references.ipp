@@ -20,6 +20,14 @@ namespace tfpp::testing {
 TFPP_INLINE Verdict references(const Subject& subject, std::string_view from, std::string_view to) {
   using detail::joined;
   if (!subject.problem().empty()) return testing::Verdict::cannot_tell(subject.problem());
+  // As in a selector, a type stands for all its blocks.
+  const auto completed = [](std::string_view pattern) {
+    const std::string_view rest = pattern.substr(pattern.starts_with("data.") ? 5 : 0);
+    const bool is_type = rest.contains('_') && rest.find_first_of(".*?") == std::string_view::npos;
+    return joined({pattern, is_type ? ".*" : ""});
+  };
+  const std::string sources = completed(from);
+  const std::string targets = completed(to);
   bool has_source = false;
   std::set<std::string> others;
   std::string doubt;
@@ -33,10 +41,10 @@ TFPP_INLINE Verdict references(const Subject& subject, std::string_view from, st
                            detail::HeldSubject::in_folder(folder->directory));
   }
   for (const auto& [module, folder] : modules) {
-    const bool has_wildcards = from.find_first_of("*?") != std::string_view::npos;
+    const bool has_wildcards = sources.find_first_of("*?") != std::string_view::npos;
     const auto index = detail::BlockIndex::of(*module);
     for (const BlockView& block : has_wildcards ? module->blocks() : index->at(from)) {
-      if (!detail::matches_glob(from, block.address())) continue;
+      if (!detail::matches_glob(sources, block.address())) continue;
       has_source = true;
       const detail::AttributeReferences::Result parts = attributes.in(block);
       const auto located = [&, &in = folder](const detail::AttributeReferences::Use& use) {
@@ -48,7 +56,7 @@ TFPP_INLINE Verdict references(const Subject& subject, std::string_view from, st
       std::vector<BlockReference> found;
       detail::append_references(found, block);
       for (const BlockReference& reference : found) {
-        if (detail::matches_glob(to, reference.to)) {
+        if (detail::matches_glob(targets, reference.to)) {
           return {true, joined({reference.from, folder, " refers to ", reference.to, " in ",
                                 reference.path})};
         }
@@ -56,7 +64,8 @@ TFPP_INLINE Verdict references(const Subject& subject, std::string_view from, st
       }
     }
   }
-  if (!has_source) return {false, joined({"there is no ", from, " that could refer to ", to})};
+  if (!has_source)
+    return Verdict::cannot_tell(joined({"there is no ", from, " that could refer to ", to}));
   if (!doubt.empty())
     return testing::Verdict::cannot_tell(
         joined({"cannot tell whether ", from, " reads ", to, ", because ", doubt}));

@@ -4,6 +4,7 @@
 #include <tfpp/api/testing/round_trip.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/check/testing/held_subject.hpp>
+#include <tfpp/impl/meaning/edit/document_editor.hpp>
 #include <tfpp/verify.hpp>
 
 #include <string>
@@ -36,19 +37,21 @@ TFPP_INLINE Verdict round_trips(const Subject& subject, const WriteOptions& opti
   if (detail::Access::held(subject) == nullptr)
     return detail::round_trip_of(subject.document(), "the document", options);
   const detail::HeldFiles& files = detail::Access::held(subject)->files();
-  const auto judge = [&](const std::string& path, const Document& document) {
+  const auto judge = [&](const std::string& path, Document document) {
+    // Only the whole module shows which strings are mistakes, and `check` reports those.
+    detail::DocumentEditor(document).clear_suspects();
     WriteOptions own = options;
     own.override_file = own.override_file || detail::is_override_name(path);
     return detail::round_trip_of(document, path, own);
   };
   for (const auto& [path, document] : files.documents)
-    if (Verdict verdict = judge(path, document); !verdict) return verdict;
+    if (Verdict verdict = judge(path, document); !verdict.passed()) return verdict;
   for (const auto& [path, text] : files.texts) {
     if (!detail::Access::held(subject)->is_read(path)) continue;
     const Loaded loaded = load(text.str(), {.name = path});
     if (!loaded)
       return {false, detail::joined({path, " does not load:\n", loaded.diagnostics().text()})};
-    if (Verdict verdict = judge(path, loaded.partial()); !verdict) return verdict;
+    if (Verdict verdict = judge(path, loaded.partial()); !verdict.passed()) return verdict;
   }
   return {true, "all documents round-trip"};
 }

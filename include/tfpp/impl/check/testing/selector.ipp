@@ -2,13 +2,10 @@
 #pragma once
 
 #include <tfpp/api/testing/selector.hpp>
-#include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
-#include <tfpp/impl/document/view/block_address.hpp>
-#include <tfpp/impl/language/syntax/address/address_pattern.hpp>
+#include <tfpp/impl/document/view/label_pattern.hpp>
 
-#include <cstddef>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -17,11 +14,12 @@ namespace tfpp::testing {
 
 TFPP_INLINE Selector::Selector(std::string_view type, std::string_view root, std::string_view noun,
                                std::string_view name)
-    : type_(type), noun_(noun), name_(name) {
-  const detail::AddressPattern pattern(name);
-  for (const detail::AddressPattern::Part& part : pattern.parts())
-    parts_.push_back(part.name + part.key);
-  if (parts_.size() > 1 && parts_.front() == root) parts_.erase(parts_.begin());
+    : type_(type), noun_(noun), name_(name), parts_(detail::label_patterns(root, name)) {}
+
+TFPP_INLINE Selector Selector::without_modules() const {
+  Selector out = *this;
+  out.skips_modules_ = true;
+  return out;
 }
 
 TFPP_INLINE Selector Selector::having(std::string_view attribute) const {
@@ -48,11 +46,6 @@ TFPP_INLINE std::string Selector::problem() const {
     return detail::joined({"cannot tell, because there is no block type \"", type_,
                            "\"; did you mean ", similar.best(), "?"});
   }
-  const auto invalid = [&](std::string_view reason) {
-    return detail::joined({"cannot tell, because the name \"", name_, "\" ", reason});
-  };
-  if (enters_modules() && parts_.size() > 1 && parts_.front() == "module")
-    return invalid("has a module path; omit it, or test a plan");
   const grammar::BlockType* const row = detail::find_top_level(type_);
   for (const grammar::BlockType* parent : {&grammar::resource_block, &grammar::terraform_block}) {
     if (row != nullptr || grammar::find_block(*parent, type_) == nullptr) continue;
@@ -60,14 +53,9 @@ TFPP_INLINE std::string Selector::problem() const {
                            parent->name, " blocks, and name it in a path"});
   }
   if (row == nullptr && type_ != "local") return {};
-  if (row == grammar::provider_block && name_.contains('/'))
-    return invalid("is a source address; write the local name");
-  if (name_.ends_with(']')) return invalid("has an instance key; omit it, or test a plan");
-  const std::size_t most =
-      row == nullptr ? 1 : row->labels.size() + (row == grammar::provider_block ? 1 : 0);
-  if (name_.empty() || name_.ends_with('.') || (parts_.size() > most && name_ != "*"))
-    return invalid(detail::joined({"cannot be that of any ", noun_}));
-  return {};
+  const std::string reason = detail::pattern_problem(row, parts_, noun_);
+  if (reason.empty()) return {};
+  return detail::joined({"cannot tell, because the name \"", name_, "\" ", reason});
 }
 
 TFPP_INLINE std::string Selector::wanted() const {
@@ -77,12 +65,7 @@ TFPP_INLINE std::string Selector::wanted() const {
 }
 
 TFPP_INLINE bool Selector::selects(const std::vector<std::string_view>& labels) const {
-  if (parts_.size() == 1 && parts_.front() == "*") return true;
-  if (parts_.size() > labels.size()) return false;
-  for (std::size_t i = 0; i < parts_.size(); ++i) {
-    if (!detail::matches_glob(parts_[i], labels[i])) return false;
-  }
-  return true;
+  return detail::labels_match(parts_, labels);
 }
 
 TFPP_INLINE Selector blocks(std::string_view type, std::string_view name) {

@@ -12,6 +12,7 @@
 #include <tfpp/impl/check/testing/subject_secrets.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/tape/loaded_file.hpp>
+#include <tfpp/impl/document/view/label_pattern.hpp>
 #include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/meaning/edit/rewriter.hpp>
 
@@ -52,11 +53,16 @@ class SubjectSearch {
     search.hide([this]() -> const TestedSecrets& { return secrets().nodes; },
                 [this](std::string_view text) { return secrets().texts.has_quoted_copy(text); });
     Judgment judgment{search.judge(quantifier, count, check_)};
-    if (judgment.verdict && !has_found)
+    // A negated `has` is a guard too.
+    if (quantifier == Quantifier::some && !has_found &&
+        conclude_empty(judgment, false).verdict.undecided())
+      return Judgment::cannot_tell(judgment.verdict.message());
+    if (judgment.verdict.passed() && !has_found)
       judgment = conclude_empty(std::move(judgment), !tested.empty());
-    if (judgment.verdict && !called_.empty() && !called_.contains(nullptr))
+    if (judgment.verdict.passed() && !called_.empty() && !called_.contains(nullptr))
       judgment = GuardCheck::with_inputs_checked(std::move(judgment), tested, called_);
-    if (judgment.verdict && quantifier != Quantifier::some) judgment.remarks = unsearched_modules();
+    if (judgment.verdict.passed() && quantifier != Quantifier::some)
+      judgment.remarks = unsearched_modules();
     return judgment;
   }
 
@@ -141,14 +147,18 @@ class SubjectSearch {
   }
 
   [[nodiscard]] std::string unsearched_modules() const {
-    const bool is_one_file =
-        Access::held(subject_) == nullptr && Access::directory(subject_) == nullptr;
     std::string uncalled =
         Access::held(subject_) == nullptr ? "" : Access::held(subject_)->uncalled_modules();
-    if (calls_ == 0 || is_one_file != Access::enters_modules(selector_)) return uncalled;
-    return joined({"\n  not searched, because the ",
-                   is_one_file ? "subject is one file: " : "selector does not enter modules: ",
-                   first_call_, calls_ == 1 ? "" : " and the other module calls", uncalled});
+    if (calls_ == 0 ||
+        (Access::held(subject_) == nullptr && Access::directory(subject_) == nullptr) ||
+        Access::enters_modules(selector_))
+      return uncalled;
+    return joined({"\n  not searched, because the selector does not enter modules: ", named_calls(),
+                   uncalled});
+  }
+
+  [[nodiscard]] std::string named_calls() const {
+    return first_call_ + (calls_ == 1 ? "" : " and the other module calls");
   }
 
   void choose_schemas() {
@@ -184,6 +194,11 @@ class SubjectSearch {
     } else {
       scope_.document = &subject_.document();
       select_in(scope_);
+      if (calls_ != 0 && Access::enters_modules(selector_))
+        left_out_ =
+            joined({text::printable(named_calls()), calls_ == 1 ? " was" : " were",
+                    " left out: test the directory or the Project to cover local modules\n  ",
+                    advice_on_modules});
     }
     keep_types_with(Access::attribute(selector_), found_);
   }
@@ -219,9 +234,7 @@ class SubjectSearch {
          ++i)
       key.append(".").append(parts[i]);
     for (const BlockView& block : index.starting_with(key)) {
-      std::vector<std::string_view> names = block.labels();
-      if (block.row() == grammar::provider_block) names.push_back(alias_of(node_of(block)));
-      if (!Access::selects(selector_, names)) continue;
+      if (!Access::selects(selector_, names_of(block))) continue;
       Candidate& found = found_.emplace_back(Candidate{
           block.address(), {}, TestedValue(block, schema_of(block, document), &module, &nulls_)});
       if (block.row() == grammar::module_block) {

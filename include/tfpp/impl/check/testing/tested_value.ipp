@@ -432,7 +432,7 @@ TFPP_INLINE TestedValue TestedValue::in_body(const BlockView& body, std::string_
   std::vector<BlockView> nested;
   for (const NodeRef block : step.blocks)
     if (block.as_block()) nested.emplace_back(block.as_block(), Access::owner(body));
-  const ValueReader value = body.get(name);
+  const ValueReader value = body.argument(name);
   if (value.exists() && !nested.empty())
     return unknown(joined({"both an argument and blocks named ", name}));
   if (value.exists()) {
@@ -446,7 +446,7 @@ TFPP_INLINE TestedValue TestedValue::in_body(const BlockView& body, std::string_
   } else if (!nested.empty()) {
     out.hold(std::move(nested));
   } else {
-    const BlockView escape = body.block(grammar::schema_escape_block.name);
+    const BlockView escape = body.static_block(grammar::schema_escape_block.name);
     if (is_free && node_of(escape)) return in_body(escape, name);
     out.leave_unset(name, *this);
     out.note_default(body.row(), name);
@@ -546,7 +546,7 @@ TFPP_INLINE void TestedValue::screen_member(std::string_view name, const TestedV
 
 TFPP_INLINE bool TestedValue::is_declared_sensitive(const BlockView& block) {
   return (block.row() == grammar::variable_block || block.row() == grammar::output_block) &&
-         block.get("sensitive").try_as<bool>().value_or(false);
+         block.argument("sensitive").try_as<bool>().value_or(false);
 }
 
 TFPP_INLINE bool TestedValue::has_sensitive_part() const {

@@ -21,11 +21,10 @@ TFPP_INLINE void Terraform::set_requirement(std::string_view local_name,
   Object entry;
   if (!requirement.source.empty()) entry.set("source", requirement.source);
   if (!requirement.version.empty()) entry.set("version", requirement.version);
-  if (requirement.configuration_aliases.size() != 0)
+  if (!requirement.configuration_aliases.empty())
     entry.set("configuration_aliases", requirement.configuration_aliases);
   const detail::BlockRef before = items().block("required_providers");
-  if (before && !detail::is_replaceable(*this) &&
-      detail::loses_elements(before.items().value(local_name), detail::node_of(entry))) {
+  if (before && detail::loses_elements(before.items().value(local_name), detail::node_of(entry))) {
     detail::fail_dropped_elements(
         detail::place_of_call(*this, where), local_name,
         detail::joined({"set_in(\"required_providers.", local_name, "\", std::nullopt)"}));

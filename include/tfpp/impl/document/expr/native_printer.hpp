@@ -177,6 +177,9 @@ class NativePrinter final : public ValueSink {
   }
 
  private:
+  [[nodiscard]] bool builds_expression() const noexcept override {
+    return repeated_ == RepeatedKeys::reject;
+  }
   void take_comment(const ItemComment& comment) override {
     (depth_ == 0 ? own_comments_ : inner_comments_) = comment.code;
   }

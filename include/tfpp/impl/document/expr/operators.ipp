@@ -109,6 +109,10 @@ TFPP_INLINE Expr Expr::attr(std::string_view name) const {
 }
 
 TFPP_INLINE Expr Expr::operator[](const ValueView& key) const {
+  if (is_splat_list_)
+    detail::fail({"[] after splat(name) would index each element of ", text_.view(),
+                  "; write fn::element(list, index) for one element, or splat().attr(name)[index] "
+                  "to index each"});
   Expr result(Precedence::primary);
   detail::append_before_steps(result.text_, view());
   result.text_ += '[';

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/document/expr/own_functions.hpp>
+
 /// @cond
 namespace boost::json {
 class value;            // NOLINT(readability-identifier-naming)
@@ -46,9 +48,10 @@ template <class T>
 concept Reads =
     ReadsWith<boost::json::value_to_tag<T>> || ReadsWith<boost::json::try_value_to_tag<T>>;
 
-/// Fails to compile if `T` has its own conversion to JSON.
+/// Fails to compile if `T` has its own conversion, which tfpp would skip.
 template <class T, bool HasWriter = Writes<T>>
 constexpr auto reject_writer() noexcept {  // With `auto`, this error comes before any other.
+  own_functions::reject_misplaced_writer<T>();
   static_assert(!HasWriter,
                 "this type has its own tag_invoke, which tfpp does not call: include "
                 "<tfpp/json.hpp> and pass boost::json::value_from(x), or define "

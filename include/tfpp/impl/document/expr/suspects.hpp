@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
+
 #include <cstddef>
 #include <cstdint>
 #include <string_view>
@@ -26,8 +28,15 @@ struct Suspect {
   static constexpr Suspects any = text | iterator | dollar;
 };
 
-/// Returns `Suspect::text` if a `${` or `%{` in `text` is followed by a dot within its braces.
+/// Returns whether `text` may be the address of a variable or a local value.
+TFPP_ALWAYS_INLINE inline bool starts_like_address(std::string_view text) noexcept {
+  return text.starts_with("var.") || text.starts_with("local.");
+}
+
+/// Returns `Suspect::text` if `text` `starts_like_address`, or if a `${` or `%{` in it is followed
+/// by a dot within its braces.
 inline Suspects suspects_in(std::string_view text) noexcept {
+  if (starts_like_address(text)) return Suspect::text;
   constexpr std::size_t none = std::string_view::npos;
   std::size_t dot = 0;
   for (std::size_t at = text.find('{', 1), next = 0; at != none; at = next) {

@@ -4,6 +4,7 @@
 #include <tfpp/api/expr/value_sink.hpp>
 #include <tfpp/api/text/number.hpp>
 #include <tfpp/impl/base/access.hpp>
+#include <tfpp/impl/document/expr/own_functions.hpp>
 
 #include <concepts>
 #include <optional>
@@ -21,9 +22,9 @@ concept TextLike = std::convertible_to<const T&, std::string_view>;
 template <class T>
 concept EmitsValue = requires(ValueSink& sink, const T& t) { emit_value(sink, t); };
 
-/// A string, as opposed to a JSON value that offers to convert to strings and numbers alike.
+/// A string that has no `emit_value` of its own.
 template <class T>
-concept AlwaysText = TextLike<T> && !(std::is_convertible_v<const T&, double> && EmitsValue<T>);
+concept AlwaysText = TextLike<T> && !own_functions::Emits<ValueSink&, const T>;
 
 /// A value that is already a tape node and can be copied in one piece. `T::emit_stored` emits that
 /// node to other sinks.

@@ -3,6 +3,7 @@
 
 #include <tfpp/api/model/name.hpp>
 #include <tfpp/impl/base/compiler.hpp>
+#include <tfpp/impl/document/expr/for_variables.hpp>
 #include <tfpp/impl/document/model/argument_encoder.hpp>
 #include <tfpp/impl/document/model/body_errors.hpp>
 #include <tfpp/impl/document/tape/list_views.hpp>
@@ -109,7 +110,9 @@ TFPP_NOINLINE inline void store_copy(BodyStorage& body, const Name& name, const 
                                      std::source_location where) {
   Value copy(nullptr);
   try {
-    copy = Value(value);
+    const bool is_input = body.row() == grammar::module_block &&
+                          grammar::find_argument(body.row(), name.view()) == nullptr;
+    copy = is_input ? Value(ForVariables<ValueView>{value}) : Value(value);
   } catch (...) {
     undo(body, body.tape().size(), name.view());
   }

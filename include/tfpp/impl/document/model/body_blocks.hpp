@@ -116,6 +116,7 @@ inline void finish_nested(BodyStorage& parent, std::size_t at, const grammar::Bl
 inline void nest_body(BodyStorage& parent, const Name& type, Labels labels, const BodyStorage& body,
                       const std::source_location& where) {
   change_or_undo(parent, type.view(), [&] {
+    if (body.is_moved_from()) throw Error("cannot add a moved-from body");
     const grammar::BlockType& row = place_nested(parent.row(), type, labels);
     if (extend_argument(parent, type, labels, body)) [[unlikely]]
       return;
@@ -251,6 +252,7 @@ inline void append_body(BodyStorage& parent, const BodyStorage& body) {
     Tape& tape = parent.open_tape();
     const std::size_t at = tape.size();
     const bool is_first = parent.items().empty();
+    if (body.is_moved_from()) throw Error("cannot add a moved-from body");
     tape.append(body.items());
     adopt_items(tape, tape.items(at), parent.row());
     parent.note_depth(body.depth());

@@ -128,8 +128,8 @@ class BodyStorage {
   /// Goes back to the notes of an earlier `head`, which may be null, and to those `outside` it.
   void restore_notes(BlockRef head, const Opaque& outside);
 
-  /// Call this after moving from it. A plain body is then empty. A block gets a row that allows
-  /// nothing, so that every later change fails.
+  /// Call this after moving from it. It gets a row that allows nothing, so that every later change
+  /// fails.
   void mark_moved_from() noexcept;
   [[nodiscard]] bool is_moved_from() const noexcept;
 

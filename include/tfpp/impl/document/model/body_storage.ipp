@@ -188,7 +188,7 @@ TFPP_INLINE void BodyStorage::set_notes_in_head(std::string_view bytes) {
 }
 
 TFPP_INLINE void BodyStorage::mark_moved_from() noexcept {
-  row_ = items_ != 0 ? &grammar::moved_from_row : &grammar::unplaced_body;
+  row_ = &grammar::moved_from_row;
   comment_code_ = nullptr;
   items_ = 0;
   last_block_ = none;

@@ -164,6 +164,9 @@ class BodyStore : public ExpressionOperators {
 
   /// Adds a copy of a separately built block.
   void add_block(const BodyStore& block);
+  /// Like `add_block`, for a `dynamic` block. One over an empty list counts as an empty list of
+  /// blocks.
+  void add_generator(const BodyStore& generator);
   /// Like `add_block`, but with less code, for a block whose name no argument can have.
   void add_meta_block(const BodyStore& block);
 
@@ -209,6 +212,8 @@ class BodyStore : public ExpressionOperators {
   [[nodiscard]] std::vector<BlockView> blocks() const;
   template <Included = ViewHeader>
   [[nodiscard]] std::vector<BlockView> blocks(std::string_view type) const;
+  template <Included = ViewHeader>
+  [[nodiscard]] std::vector<BlockView> static_blocks(std::string_view type) const;
 
   /// Returns whether two blocks or bodies mean the same to Terraform and have the same comments.
   /// Requires <tfpp/compare.hpp>; see `equal` there.

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/printable.hpp>
+#include <tfpp/impl/document/expr/for_variables.hpp>
 #include <tfpp/impl/document/model/body_blocks.hpp>
 #include <tfpp/impl/document/model/body_store.hpp>
 #include <tfpp/impl/document/model/data_for_blocks.hpp>
@@ -157,11 +158,13 @@ TFPP_INLINE void BodyStore::set_ordinary(const ValueView& members, std::source_l
   if (members.is_absent()) return;
   Value object(nullptr);
   try {
-    object = Value(members);
+    const bool sets_variables = row() == grammar::module_block;
+    object = sets_variables ? Value(ForVariables<ValueView>{members, 1}) : Value(members);
     if (!node_of(object).is_object())
       fail({"set_arguments expects an object, but found ", name_of(object.kind())});
     for (const MemberRef member : node_of(object).members()) {
       if (!member.key.is_text()) fail_name_is_expression();
+      if (is_shared_default(member.key)) fail({yaml_doubt(member.key)});
       if (!is_meta_argument(row(), member.key.text())) continue;
       fail({"\"", member.key.text(), "\" is a meta-argument, which set_arguments does not set",
             row() == grammar::unplaced_body
@@ -293,6 +296,15 @@ TFPP_INLINE void BodyStore::add_blocks(const Name& type, Labels labels,
 TFPP_INLINE void BodyStore::add_block(const BodyStore& block) {
   if (&block == this) return add_block(BodyStore(block));
   nest_block(storage(), block.storage(), extend_argument);
+}
+
+TFPP_INLINE void BodyStore::add_generator(const BodyStore& generator) {
+  if (!generator.is_block() || !generates_nothing(generator.node())) return add_block(generator);
+  check_changeable();
+  // The block would take the place of `ingress = []`, which alone deletes the deployed rules.
+  if (items().argument(generator.label(0))) return;
+  add_block(generator);
+  note_emptied(generator.label(0), generator.where());
 }
 
 TFPP_INLINE void BodyStore::add_meta_block(const BodyStore& block) {

@@ -91,21 +91,36 @@ inline std::size_t count_unset(ValueRef blocks, std::string_view path) noexcept 
   return count;
 }
 
+/// Returns whether the `for_each` of a `dynamic` block is an empty list or object.
+inline bool generates_nothing(BlockRef generator) noexcept {
+  const ValueRef collection = generator.items().value("for_each");
+  return collection && collection.is_compound() && collection.empty();
+}
+
 /// Returns how many of the bodies that `path` leads through lack its last name.
 inline std::size_t count_unset(Items items, std::string_view path) noexcept {
   const std::string_view name = take_name_of(path);
   std::size_t count = 0;
+  bool is_empty_list = false;
+  bool has_idle_generator = false;
   for (const ItemRef item : items) {
     const bool generates = is_generator_of(item, name);
     if (!generates && item.name() != name) continue;
+    const ValueRef value = item.as_argument() ? item.as_argument().value() : ValueRef();
+    if (generates ? generates_nothing(item.as_block())
+                  : value && value.is_list() && value.empty()) {
+      (generates ? has_idle_generator : is_empty_list) = true;
+      continue;
+    }
     if (path.empty()) return 0;
     const BlockRef block = generates
                                ? item.as_block().items().block(grammar::dynamic_content_block.name)
                                : item.as_block();
     if (block) count += count_unset(block.items(), path);
-    if (item.as_argument()) count += count_unset(item.as_argument().value(), path);
+    if (value) count += count_unset(value, path);
   }
-  return path.empty() ? 1 : count;
+  // A `dynamic` block is written in place of an empty list.
+  return path.empty() && (!is_empty_list || has_idle_generator) ? 1 : count;
 }
 
 /// Gives `parent` the notes of `body`, which is its nested block `type`.

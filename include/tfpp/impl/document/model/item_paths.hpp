@@ -129,7 +129,8 @@ inline bool has_item(const grammar::BlockType& row, std::string_view name, Items
   if (exists(name)) return true;
   if (exists(name.substr(0, name.find_first_of(".[")))) {
     fail({"\"", name,
-          "\" is a path, but has() takes a name; for a member, write get(\"tags\")[\"Name\"], and "
+          "\" is a path, but this call takes a name; for a member, write get(\"tags\")[\"Name\"], "
+          "and "
           "for a nested block, blocks(\"disk\")[0].has(\"size\")"});
   }
   return false;

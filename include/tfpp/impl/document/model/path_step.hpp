@@ -21,6 +21,8 @@ struct StepMeaning {
   /// Whether a path reaches a single such block both with and without `[0]`. That is not so for a
   /// value that the program has set, because the program has chosen its shape.
   bool has_optional_index = false;
+  /// Whether a value of that name holds anything that is not among `blocks`.
+  bool has_other_value = false;
   /// The static blocks, in order. Each is a stored block, or an object that stands for one.
   PlainArray<NodeRef> blocks{};
   /// The first `dynamic` block that generates more.
@@ -58,9 +60,11 @@ inline StepMeaning resolve_step(const grammar::BlockType& row, std::string_view 
       step.may_hold_blocks = may_be_block && !is_data;
       step.has_optional_index = step.may_hold_blocks && has_optional_index;
     }
-    if (!may_be_block || is_data) return;
-    for (const ValueRef body : value.elements_or_self())
-      if (!is_body_value(body)) return;
+    for (const ValueRef body : value.elements_or_self()) {
+      if (may_be_block && !is_data && is_body_value(body)) continue;
+      step.has_other_value = step.has_other_value || !value.is_null();
+      return;
+    }
     for (const ValueRef body : value.elements_or_self()) step.blocks.push_back(body);
   };
   for (const ItemRef item : items) {

@@ -116,8 +116,13 @@ class ValueRef : public NodeRef {
   [[nodiscard]] bool is_true() const noexcept { return has(BooleanFlag::is_true); }
 
   [[nodiscard]] YamlNote yaml_note() const noexcept {
-    return tag() <= Tag::text ? static_cast<YamlNote>(read_node(at_).aux & ~Suspect::any)
+    return tag() <= Tag::text ? static_cast<YamlNote>(read_node(at_).aux & yaml_note_mask)
                               : YamlNote::none;
+  }
+  /// For a number from YAML that Terraform would spell differently, identifies its line. Otherwise
+  /// returns 0.
+  [[nodiscard]] std::size_t yaml_place() const noexcept {
+    return tag() == Tag::number ? std::size_t{read_node(at_).aux} >> yaml_note_bits : 0;
   }
 
   /// Returns the text that YAML had for a number or bool, if its conversion to a string may give

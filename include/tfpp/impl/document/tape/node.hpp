@@ -171,7 +171,13 @@ enum class YamlNote : std::uint8_t {
   /// The string is an unquoted word such as `yes` or `off`, which YAML 1.1 reads as a bool.
   may_be_true,
   may_be_false,
+  /// The null is a key with nothing after it.
+  blank,
 };
+
+/// The bits of `Node::aux` that hold the `YamlNote`.
+inline constexpr unsigned yaml_note_bits = 3;
+inline constexpr unsigned yaml_note_mask = (1U << yaml_note_bits) - 1;
 
 /// The header of a node.
 struct Node {
@@ -180,7 +186,8 @@ struct Node {
   /// Depends on the tag:
   /// - list, object: the nesting depth
   /// - expression: the precedence, and its `Suspects`
-  /// - boolean, number, text: a `YamlNote`; for a text, also its `Suspects`
+  /// - boolean, number, text: a `YamlNote`; for a text, also its `Suspects`, and for a number
+  ///   its `ValueRef::yaml_place`
   /// - argument: the reading in the low byte, 8 bits of the name's hash in the high byte
   /// - block: the number of labels
   /// - comment: the kind of its `CommentOrigin`

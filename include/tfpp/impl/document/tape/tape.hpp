@@ -161,14 +161,15 @@ class Tape {
     size_ += sizeof node + characters.size();
   }
   /// Appends a node header and `characters`, and flags which of the `Sought` escapes they need.
-  /// A string with template markers becomes suspect as `suspects_in` says, if `finds_suspects`.
+  /// A string becomes suspect as `suspects_in` says, if `finds_suspects`.
   /// @throws Error if `characters` is not valid UTF-8. The tape is then unchanged.
   template <std::uint8_t Sought = text::json_escape | text::template_escape>
   void append_scanned(Node node, std::string_view characters, bool finds_suspects = false) {
     char* out = reserve_for(sizeof node + characters.size(), characters);
     node.flags = static_cast<std::uint8_t>(
         node.flags | text::copy_scanned<Sought>(out + sizeof node, characters));
-    if (finds_suspects && (node.flags & text::template_escape) != 0)
+    if (finds_suspects &&
+        ((node.flags & text::template_escape) != 0 || starts_like_address(characters)))
       node.aux = suspects_in(characters);
     write_node(out, node);
     size_ += sizeof node + characters.size();

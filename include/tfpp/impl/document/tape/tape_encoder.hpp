@@ -4,6 +4,7 @@
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/document/expr/comment_code.hpp>
 #include <tfpp/impl/document/tape/piece_encoder.hpp>
+#include <tfpp/impl/document/tape/yaml_doubts.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -18,6 +19,7 @@ inline ExprView expression_of(ValueRef value) noexcept {
 }
 
 inline void emit_key(ValueSink& sink, ValueRef key) {
+  if (is_shared_default(key) && Access::builds_expression(sink)) fail({yaml_doubt(key)});
   if (key.is_expression()) {
     sink.key(expression_of(key));
   } else if (key.is_filled_content()) {
@@ -34,6 +36,10 @@ inline void emit_node(ValueSink& sink, ValueRef value) {
     case Tag::boolean:
       return sink.boolean(value.is_true());
     case Tag::number:
+      if (value.yaml_place() != 0) [[unlikely]] {
+        if (sink.stored_node(value.first_byte())) return;
+        if (Access::builds_expression(sink)) fail({yaml_doubt(value)});
+      }
       return sink.number(value.text());
     case Tag::text: {
       const NoSuspects as_stored(sink, value.suspects() == 0);
@@ -160,15 +166,13 @@ class TapeEncoder final : public ValueSink {
   }
 
   bool stored_node(const char* node) override {
-    if (!can_copy_node(pieces_.mode(), node)) return false;
+    if (!can_copy_node(pieces_.mode(), node) && ValueRef(NodeBytes{node}).yaml_place() == 0)
+      return false;
     begin_value();
     note_depth(ValueRef(NodeBytes{node}).depth());
     tape_.append(node, static_cast<std::size_t>(after_value(node) - node));
     return true;
   }
-
-  [[nodiscard]] bool restores_defaults() const noexcept override { return restores_defaults_; }
-  void set_restores_defaults() noexcept { restores_defaults_ = true; }
 
  private:
   struct Frame {
@@ -178,6 +182,9 @@ class TapeEncoder final : public ValueSink {
     Tag tag;
     bool expects_value;  // a key was emitted, but not its value
   };
+
+  void expect_variables(std::size_t depth) noexcept override { variables_at_ = open_ + depth; }
+  [[nodiscard]] bool restores_defaults() const noexcept override { return open_ > variables_at_; }
 
   void take_comment(const ItemComment& comment) override {
     if (comments_ == nullptr) return;
@@ -250,7 +257,7 @@ class TapeEncoder final : public ValueSink {
   Opaque* comments_;
   std::size_t open_ = 0;
   bool has_value_ = false;
-  bool restores_defaults_ = false;
+  std::size_t variables_at_ = SIZE_MAX;
   Frame inline_frames_[inline_depth];
   Frame* frames_ = inline_frames_;
 };

@@ -2,12 +2,13 @@
 #pragma once
 
 #include <tfpp/access.hpp>
-#include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/placement.hpp>
 #include <tfpp/impl/document/view/block_finder.hpp>
 #include <tfpp/impl/document/view/block_walk.hpp>
+#include <tfpp/impl/document/view/label_pattern.hpp>
 
+#include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -29,9 +30,12 @@ std::vector<BlockView> blocks_where(const Document& document, const Matches& mat
 TFPP_INLINE std::vector<BlockView> blocks_of(const Document& document,
                                              const grammar::BlockType& row, std::string_view first,
                                              std::string_view second) {
+  const std::vector<std::string> parts =
+      checked_patterns(row, second == "*" ? std::string(first) : joined({first, ".", second}));
   return blocks_where(document, [&](BlockRef block) {
-    return block.row() == row && matches_glob(first, block.label(0)) &&
-           (second == "*" || matches_glob(second, block.label(1)));
+    // Test files have provider blocks of their own.
+    return (block.row() == row || (row == grammar::provider_block && block.type() == row.name)) &&
+           ((first == "*" && second == "*") || labels_match(parts, names_of(BlockView(block))));
   });
 }
 
@@ -45,13 +49,11 @@ TFPP_INLINE std::vector<BlockView> all_blocks_of(const Document& document) {
 }
 
 TFPP_INLINE std::vector<BlockView> blocks_of_type(const Document& document, std::string_view type) {
-  return blocks_where(document, [&](BlockRef block) { return block.type() == type; });
-}
-
-TFPP_INLINE std::vector<BlockView> provider_blocks_of(const Document& document,
-                                                      std::string_view name) {
+  const bool is_unknown = find_top_level(type) == nullptr;
   return blocks_where(document, [&](BlockRef block) {
-    return block.row().name == grammar::provider_block.name && matches_glob(name, block.label(0));
+    if (is_unknown && block.label_count() == 2 && block.label(0) == type)
+      fail({type, " is not a block type; call resources(\"", type, "\") or data_sources"});
+    return block.type() == type;
   });
 }
 
@@ -64,7 +66,8 @@ TFPP_INLINE std::vector<ArgumentView> local_values_of(const Document& document) 
 
 TFPP_INLINE ValueReader local_value_of(const Document& document, std::string_view name) {
   const BlockFinder finder(document);
-  return finder.view(finder.find_local(name)).get(name);
+  if (name.starts_with("local.")) name.remove_prefix(name.find('.') + 1);
+  return finder.view(finder.find_local(name.substr(0, name.find_first_of(".[")))).get(name);
 }
 
 TFPP_INLINE BlockView find_by_address(const Document& document, std::string_view address) {

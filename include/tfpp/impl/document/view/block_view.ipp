@@ -13,7 +13,9 @@
 #include <tfpp/impl/document/tape/tape_encoder.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
 
+#include <algorithm>
 #include <cstddef>
+#include <initializer_list>
 #include <source_location>
 #include <string>
 #include <string_view>
@@ -52,13 +54,40 @@ TFPP_INLINE std::source_location BlockView::where() const noexcept {
   return node() ? node().where() : std::source_location();
 }
 
+TFPP_INLINE void BlockView::require_readable(std::string_view name, bool reads_blocks) const {
+  const detail::StepMeaning step = detail::resolve_step(row(), name, items_, node_.as_value());
+  const auto reject = [&](std::initializer_list<std::string_view> problem) {
+    ValueReader({}, {node(), name}).fail(problem);
+  };
+  if (step.generator)
+    reject(
+        {"a dynamic block generates these blocks, so only Terraform knows them all; to read only "
+         "those that are written out, call static_blocks(\"",
+         name, "\")"});
+  if (reads_blocks && step.has_other_value)
+    reject({"this argument holds something other than nested blocks; read it with get(\"", name,
+            "\"), or call static_blocks(\"", name, "\") to skip it"});
+  if (!reads_blocks && std::ranges::any_of(step.blocks, [](detail::NodeRef one) {
+        return static_cast<bool>(one.as_block());
+      }))
+    reject(
+        {"this is a nested block; read it with block(\"", name, "\") or blocks(\"", name, "\")"});
+  // This throws for a path.
+  if (!step.value && step.blocks.empty()) static_cast<void>(has(name));
+}
+
 TFPP_INLINE ValueReader BlockView::get(std::string_view name) const {
-  if (const detail::ArgumentRef argument = items_.argument(name))
-    return {argument.value(), detail::place_of(node(), argument, owner_)};
+  require_readable(name, /*reads_blocks=*/false);
+  return argument(name);
+}
+
+TFPP_INLINE ValueReader BlockView::argument(std::string_view name) const {
+  if (const detail::ArgumentRef own = items_.argument(name))
+    return {own.value(), detail::place_of(node(), own, owner_)};
   ValueReader found;
   if (!node_.as_value()) return found;
-  for_each_argument([&](std::string_view argument, const ValueReader& value) {
-    if (!found.exists() && argument == name) found = value;
+  for_each_argument([&](std::string_view own, const ValueReader& value) {
+    if (!found.exists() && own == name) found = value;
   });
   return found;
 }
@@ -81,13 +110,18 @@ TFPP_INLINE std::vector<BlockView> BlockView::blocks() const {
 }
 
 TFPP_INLINE BlockView BlockView::block(std::string_view type) const {
+  require_readable(type, /*reads_blocks=*/true);
+  return static_block(type);
+}
+
+TFPP_INLINE BlockView BlockView::static_block(std::string_view type) const {
   if (!node_.as_value()) {
     // Only an argument of that name can stand for such blocks.
     const detail::ItemRef item = items_.find(type);
     if (!item) return {};
     if (item.as_block()) return BlockView(item.as_block(), owner_);
   }
-  const std::vector<BlockView> found = blocks(type);
+  const std::vector<BlockView> found = static_blocks(type);
   return found.empty() ? BlockView() : found.front();
 }
 
@@ -110,6 +144,11 @@ inline std::string text_of_property(const CommentLines& property) {
 }  // namespace detail
 
 TFPP_INLINE std::vector<BlockView> BlockView::blocks(std::string_view type) const {
+  require_readable(type, /*reads_blocks=*/true);
+  return static_blocks(type);
+}
+
+TFPP_INLINE std::vector<BlockView> BlockView::static_blocks(std::string_view type) const {
   std::vector<BlockView> out;
   const detail::StepMeaning step = detail::resolve_step(row(), type, items_, node_.as_value());
   for (const detail::NodeRef nested : step.blocks) {
@@ -167,7 +206,7 @@ TFPP_INLINE ValueReader BlockView::at(std::string_view name) const {
   std::string message = node() ? detail::describe_with_place(node()) : address();
   message.append(" has no argument \"").append(name).append("\"");
   detail::SimilarNames similar(name);
-  for (const ArgumentView& argument : arguments()) similar.consider(argument.name);
+  for (const ArgumentView& one : arguments()) similar.consider(one.name);
   if (!similar.best().empty())
     message += detail::joined({"; did you mean \"", similar.best(), "\"?"});
   detail::fail({message});

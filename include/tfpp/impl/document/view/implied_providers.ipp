@@ -17,7 +17,8 @@ class ImpliedProviders {
  public:
   explicit ImpliedProviders(const Document& document) {
     for (const BlockView& settings : document.blocks(grammar::terraform_block.name)) {
-      for (const BlockView& required : settings.blocks(grammar::required_providers_block.name))
+      for (const BlockView& required :
+           settings.static_blocks(grammar::required_providers_block.name))
         for (const ArgumentView& entry : required.arguments()) known_.emplace(entry.name);
     }
     for (const BlockView& block : document.blocks()) add_block(block);
@@ -39,7 +40,7 @@ class ImpliedProviders {
 
   void add_block(const BlockView& block) {
     add_type(block);
-    for (const BlockView& data : block.blocks(grammar::scoped_data_block.name))
+    for (const BlockView& data : block.static_blocks(grammar::scoped_data_block.name))
       if (data.row() == grammar::scoped_data_block) add_type(data);
     walk_block(node_of(block), [&](const ValuePosition& position) {
       const TextRole role = role_at(position);
@@ -62,7 +63,7 @@ class ImpliedProviders {
     const bool has_type = row == grammar::resource_block || row == grammar::data_block ||
                           row == grammar::ephemeral_block || row == grammar::action_block ||
                           row == grammar::scoped_data_block;
-    if (!has_type || block.get("provider").exists()) return;
+    if (!has_type || block.argument("provider").exists()) return;
     const std::string_view type = block.label(0);
     add(detail::implied_local_name(type));
   }

@@ -27,6 +27,10 @@ TFPP_INLINE ValueReader::operator bool() const {
     fail(
         {"the value is set, and it is false, so a condition could mean either; call exists() to "
          "test whether it is set, and as_bool() or value_or(false) to test the value"});
+  if (node_ && node_.is_null())
+    fail(
+        {"the value is null, so a condition could mean either; call exists() to test whether it is "
+         "set at all, or is_null(), which is true for null and for an absent value"});
   return exists();
 }
 
@@ -130,11 +134,18 @@ TFPP_INLINE detail::ValueRef ValueReader::existing() const {
   return node_;
 }
 
-TFPP_INLINE void ValueReader::require_literal() const {
-  if (is_expr())
+TFPP_INLINE void ValueReader::require(ValueKind wanted) const {
+  const ValueKind found = kind();
+  if (found == wanted || found == ValueKind::null) return;
+  if (found == ValueKind::expression)
     fail(
         {"the value is an expression, so only Terraform knows its elements and members; test "
          "is_expr() first, and read it with as_expr()"});
+  if (place_.is_lenient) return;
+  fail({"expected ", detail::name_of(wanted), ", but found ", detail::name_of(found),
+        found == ValueKind::list     ? "; loop over it, or select an element, as in [0]"
+        : found == ValueKind::object ? "; call members(), or select one, as in [\"name\"]"
+                                     : "; test is_list() or is_object() first"});
 }
 
 TFPP_INLINE bool ValueReader::is_raw_template() const noexcept {
@@ -171,7 +182,7 @@ TFPP_INLINE ValueReader::Iterator ValueReader::Iterator::operator++(int) noexcep
 }
 
 TFPP_INLINE ValueReader::Iterator ValueReader::begin() const {
-  require_literal();
+  require(ValueKind::list);
   return node_ && node_.is_list() ? Iterator(node_.elements().begin(), place_) : Iterator();
 }
 
@@ -180,15 +191,15 @@ TFPP_INLINE ValueReader::Iterator ValueReader::end() const noexcept {
 }
 
 TFPP_INLINE std::vector<ObjectMember> ValueReader::members() const {
-  require_literal();
+  require(ValueKind::object);
   std::vector<ObjectMember> out;
   detail::for_each_object_member(*this, [&](const ObjectMember& member) { out.push_back(member); });
   return out;
 }
 
 TFPP_INLINE std::size_t ValueReader::size() const {
-  require_literal();
   if (!node_) return 0;
+  if (!node_.is_object()) require(ValueKind::list);
   return node_.is_object() ? node_.members().size() : node_.elements().size();
 }
 
@@ -199,7 +210,7 @@ TFPP_INLINE ValueReader ValueReader::operator[](std::size_t index) const {
 }
 
 TFPP_INLINE ValueReader ValueReader::operator[](std::string_view name) const {
-  require_literal();
+  require(ValueKind::object);
   if (!node_) return {{}, place_};
   for (const auto [key, value] : node_.members()) {
     if (key.is_text() ? key.text() == name : !name.empty() && detail::constant_key(key) == name)

@@ -44,6 +44,15 @@ class HiddenIterators {
     return hides ? inner : NodeRef();
   }
 
+  /// Returns whether a `dynamic` block around `value` has the iterator `name`. The order of
+  /// `hiding` applies.
+  bool binds(ValueRef value, std::string_view name) {
+    hiding(value, name);
+    for (const GeneratedContent& one : open_)
+      if (one.iterator == name && !(one.collection && one.collection.contains(value))) return true;
+    return false;
+  }
+
  private:
   void close_before(NodeRef node) {
     while (!open_.empty() && !open_.back().generator.contains(node)) open_.pop_back();

@@ -6,10 +6,13 @@
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/model/emptied_blocks.hpp>
 #include <tfpp/impl/document/model/ignore_comments.hpp>
+#include <tfpp/impl/document/tape/yaml_doubts.hpp>
 #include <tfpp/impl/document/write/hidden_iterators.hpp>
 #include <tfpp/impl/document/write/mistakes.hpp>
+#include <tfpp/impl/document/write/reference_rule.hpp>
 #include <tfpp/impl/document/write/stray_marks.hpp>
 #include <tfpp/impl/document/write/suspect_syntax.hpp>
+#include <tfpp/impl/language/grammar/self_references.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -26,17 +29,29 @@ inline constexpr std::string_view advice_on_dollar =
 /// Examines the suspect strings and expressions of one top-level block.
 class SuspectSearch {
  public:
-  SuspectSearch(BlockRef block, IsDeclared is_declared, FunctionRef<void(const Mistake&)> found)
-      : block_(block), is_declared_(is_declared), found_(found), iterators_(block) {}
+  SuspectSearch(BlockRef block, const ReferenceRule& rule, FunctionRef<void(const Mistake&)> found)
+      : block_(block), rule_(rule), found_(found), iterators_(block) {}
 
-  void search(Items items) {
+  void search(Items items, bool has_self = false) {
     for (const ItemRef item : items) {
-      if (const BlockRef nested = item.as_block()) search(nested.items());
+      has_self_ = has_self;
+      if (const BlockRef nested = item.as_block())
+        search(nested.items(), has_self || defines_self(nested.row()));
       if (const ArgumentRef argument = item.as_argument()) search(argument, argument.value());
     }
   }
 
  private:
+  /// Returns whether Terraform would resolve a reference in `value`, or it looks as if it should.
+  bool is_terraform(const LeadingNames& start, ValueRef value) {
+    const std::string_view word = start.names[0];
+    if (iterators_.binds(value, word)) return has_built_in_attribute("each", start.names[1]);
+    if (root_kind(word) == AddressKind::self_) return has_self_;
+    const bool is_unrepeated = is_repetition(root_kind(word)) &&
+                               !block_.items().argument(word == "each" ? "for_each" : word);
+    return !(is_unrepeated && rule_.sees_whole_module()) && rule_(start);
+  }
+
   void search(ArgumentRef argument, ValueRef value) {
     for (const ValueRef part : value.parts()) search(argument, part);
     if (!value.is_text() && !value.is_expression()) return;
@@ -46,7 +61,8 @@ class SuspectSearch {
     if (argument.reading() == grammar::Reading::all_or_relative_traversals)
       return check_ignored(value);
     if (!takes_data(argument.reading())) return;
-    if (const std::string native = expression_in_text_of(value, is_declared_); !native.empty())
+    const auto is_meant = [&](const LeadingNames& start) { return is_terraform(start, value); };
+    if (const std::string native = expression_in_text_of(value, is_meant); !native.empty())
       report("reference-in-text", value, advice_on_reference(native));
   }
 
@@ -95,23 +111,11 @@ class SuspectSearch {
   }
 
   BlockRef block_;
-  IsDeclared is_declared_;
+  const ReferenceRule& rule_;
   FunctionRef<void(const Mistake&)> found_;
   HiddenIterators iterators_;
+  bool has_self_ = false;
 };
-
-inline bool declares(ModuleDocuments module, const LeadingNames& start) noexcept {
-  const grammar::BlockType& row =
-      start.root == nullptr ? grammar::resource_block : *start.root->block;
-  const std::size_t first = start.root == nullptr ? 0 : 1;
-  for (const Document* const file : module) {
-    std::uint32_t group = tree_of(*file).find_child(tape_of(*file), 0, row.name);
-    for (std::size_t i = first; i != address_size(start.root) && group != BlockTree::none; ++i)
-      group = tree_of(*file).find_child(tape_of(*file), group, start.names[i]);
-    if (group != BlockTree::none) return true;
-  }
-  return false;
-}
 
 inline bool is_silenced(const Mistake& mistake) {
   bool is_named = false;
@@ -127,34 +131,51 @@ inline void find_emptied_in(BlockRef block, FunctionRef<void(const Mistake&)> fo
          [&](std::string_view detail) { found({"emptied-attribute", block, block, detail}); });
 }
 
-inline void find_suspects(ModuleDocuments module, const Document& file,
+/// Finds the parts of YAML files that may not mean what they would be written as.
+inline void find_yaml_doubts(BlockRef block, FunctionRef<void(const Mistake&)> found,
+                             BlockRef inner = {}) {
+  for (const ItemRef item : (inner ? inner : block).items()) {
+    if (item.as_block()) find_yaml_doubts(block, found, item.as_block());
+    if (const ValueRef part =
+            item.as_argument() ? doubtful_yaml_in(item.as_argument().value()) : ValueRef())
+      found({"invalid-setting", block, part, yaml_doubt(part)});
+  }
+}
+
+inline void find_suspects(const ReferenceRule& rule, const Document& file,
                           FunctionRef<void(const Mistake&)> found) {
-  const auto is_declared = [&](const LeadingNames& start) { return declares(module, start); };
   for (const BlockTree::Entry& entry : tree_of(file).entries()) {
     const BlockRef block = block_of(file, entry);
     if (block.items().may_hold_marks_or_suspects())
-      SuspectSearch(block, is_declared, found).search(block.items());
+      SuspectSearch(block, rule, found).search(block.items());
   }
 }
 
 /// @param has_suspects false if the caller knows that there are none
-inline void find_mistakes(ModuleDocuments module, MistakeSink found, bool has_suspects) {
+inline void find_mistakes(ModuleDocuments module, MistakeSink found, const OtherFiles* others,
+                          bool has_suspects) {
+  const ReferenceRule rule(module, others);
   const auto unless_silenced = [&](const Document& file, const Mistake& mistake) {
     if (!is_silenced(mistake)) found(file, mistake);
   };
   for (const Document* const file : has_suspects ? module : ModuleDocuments())
-    find_suspects(module, *file, [&](const Mistake& mistake) { unless_silenced(*file, mistake); });
+    find_suspects(rule, *file, [&](const Mistake& mistake) { unless_silenced(*file, mistake); });
   for (const Document* const file : TFPP_ATOMIC_LOAD(emptied_finder) ? module : ModuleDocuments()) {
     const auto in_file = [&](const Mistake& mistake) { unless_silenced(*file, mistake); };
     for (const BlockTree::Entry& entry : tree_of(*file).entries())
       find_emptied_in(block_of(*file, entry), in_file);
   }
+  for (const Document* const file : TFPP_ATOMIC_LOAD(yaml_place) ? module : ModuleDocuments())
+    for (const BlockTree::Entry& entry : tree_of(*file).entries())
+      find_yaml_doubts(block_of(*file, entry),
+                       [&](const Mistake& mistake) { unless_silenced(*file, mistake); });
   if (const auto in_scopes = TFPP_ATOMIC_LOAD(scope_mistake_finder))
     in_scopes(module, unless_silenced);
 }
 
-TFPP_INLINE void find_mistakes(ModuleDocuments module, MistakeSink found) {
-  find_mistakes(module, found, /*has_suspects=*/true);
+TFPP_INLINE void find_mistakes(ModuleDocuments module, MistakeSink found,
+                               const OtherFiles* others) {
+  find_mistakes(module, found, others, /*has_suspects=*/true);
 }
 
 /// Returns the item of `block` that holds `node`, or a null cursor.
@@ -190,22 +211,37 @@ TFPP_INLINE std::source_location line_around(ItemRef item, NodeRef node) noexcep
   fail_mistake(mistake);
 }
 
-TFPP_INLINE void check_values_of(const Document& file) {
+inline void reject_references(std::string_view call, ValueRef values, const ReferenceRule& rule) {
+  for (const ValueRef part : values.parts()) reject_references(call, part, rule);
+  if (!values.is_text() && !values.is_expression()) return;
+  if (values.is_suspected_of(Suspect::dollar)) fail({call, ": ", advice_on_dollar});
+  if (!values.is_suspected_of(Suspect::text)) return;
+  if (const std::string native = expression_in_text_of(values, rule); !native.empty())
+    fail({call, ": ", advice_on_reference(native)});
+}
+
+TFPP_INLINE void check_values_of(const Document& file, ModuleDocuments module,
+                                 const OtherFiles* others) {
+  const ReferenceRule rule(module, others);
   for (const ArgumentRef value : header_of(file).items().arguments()) {
-    reject_references_in_text(
-        joined({"the value of ", value.name(), " (", to_text(value.where()), ")"}), value.value());
+    const std::string call =
+        joined({"the value of ", value.name(), " (", to_text(value.where()), ")"});
+    reject_references(call, value.value(), rule);
+    if (const ValueRef part = doubtful_yaml_in(value.value())) fail({call, ": ", yaml_doubt(part)});
   }
 }
 
-TFPP_INLINE void reject_mistakes(ModuleDocuments module) {
-  find_mistakes(module, &fail_in_file);
-  for (const Document* const file : module) check_values_of(*file);
+TFPP_INLINE void reject_mistakes(ModuleDocuments module, const OtherFiles* others) {
+  find_mistakes(module, &fail_in_file, others);
+  for (const Document* const file : module) check_values_of(*file, module, others);
 }
 
 TFPP_INLINE void check_writable(const Document& document) {
+  if (const std::string& loss = DocumentAccess::loss(document); !loss.empty())
+    fail({"cannot write the document: ", loss});
   const Document* const module[] = {&document};
-  find_mistakes(module, &fail_in_file, /*has_suspects=*/check_unmarked(document));
-  check_values_of(document);
+  find_mistakes(module, &fail_in_file, nullptr, /*has_suspects=*/check_unmarked(document));
+  check_values_of(document, module, nullptr);
 }
 
 inline void fail_unless_silenced(const Mistake& mistake) {
@@ -222,30 +258,27 @@ TFPP_INLINE void reject_emptied(const Document& document, const SchemasOption& s
   });
 }
 
-inline bool declares_nothing(const LeadingNames& /*start*/) noexcept { return false; }
-
 TFPP_INLINE void check_writable(BlockRef block) {
   check_unmarked(block);
   const auto reject = &fail_unless_silenced;
   find_emptied_in(block, reject);
+  if (TFPP_ATOMIC_LOAD(yaml_place)) find_yaml_doubts(block, reject);
   if (!block.items().may_hold_marks_or_suspects()) return;
-  const auto is_declared = &declares_nothing;
-  SuspectSearch(block, is_declared, reject).search(block.items());
+  const ReferenceRule rule({});
+  rule.add_provider_of(block);
+  SuspectSearch(block, rule, reject).search(block.items());
 }
 
 TFPP_INLINE void reject_suspects(const Document& document) {
   const Document* const module[] = {&document};
   const auto reject = &fail_unless_silenced;
-  find_suspects(module, document, reject);
+  find_suspects(ReferenceRule(module), document, reject);
 }
 
-TFPP_INLINE void reject_references_in_text(std::string_view call, ValueRef values) {
-  for (const ValueRef part : values.parts()) reject_references_in_text(call, part);
-  if (!values.is_text() && !values.is_expression()) return;
-  if (values.is_suspected_of(Suspect::dollar)) fail({call, ": ", advice_on_dollar});
-  if (!values.is_suspected_of(Suspect::text)) return;
-  if (const std::string native = expression_in_text_of(values, &declares_nothing); !native.empty())
-    fail({call, ": ", advice_on_reference(native)});
+TFPP_INLINE void reject_references_in_text(std::string_view call, ValueRef values,
+                                           const Document& model) {
+  const Document* const module[] = {&model};
+  reject_references(call, values, ReferenceRule(module));
 }
 
 }  // namespace tfpp::detail

@@ -4,11 +4,30 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/output.hpp>
 #include <tfpp/impl/document/write/json_writer.hpp>
+#include <tfpp/impl/document/write/mistakes.hpp>
 #include <tfpp/ostream.hpp>
 
 #include <string>
 
 namespace tfpp::detail {
+
+TFPP_INLINE std::string printed_text(const ValueView& value) {
+  const Value stored(value);
+  if (!stored.holds_expression()) return to_native(stored);
+  if (stored.kind() == ValueKind::expression && node_of(stored).is_template())
+    return std::string(stored.text());
+  return joined({"${", to_native(stored), "}"});
+}
+
+TFPP_INLINE std::string printed_text(const Document& document) {
+  std::string json = json_to_print(document);
+  try {
+    check_writable(document);
+  } catch (const Error& error) {
+    return joined({error.what(), "\n", json});
+  }
+  return json;
+}
 
 /// Prints a body as a JSON object, and a block as its body wrapped in its labels.
 TFPP_INLINE std::string body_text(const BodyStore& body) {

@@ -54,8 +54,6 @@ inline void check_file_name(const std::string& path, FileKind kind, const SaveOp
 
 TFPP_INLINE bool save_document(const Document& document, const std::string& path,
                                const SaveOptions& options, DocumentWriter write_native) {
-  if (const std::string& loss = DocumentAccess::loss(document); !loss.empty())
-    fail({"cannot save ", path, ": ", loss});
   check_file_name(path, document.kind(), options);
   check_writable(document);
   reject_emptied(document, options.write.schemas);

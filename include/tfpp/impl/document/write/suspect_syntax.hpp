@@ -26,8 +26,9 @@ struct LeadingNames {
     root = find_address_root(names[0]);
     std::size_t count = 1;
     for (const SyntaxNode step : reference) {
-      if (count == 3 || step.kind() != SyntaxKind::attribute) break;
-      names[count++] = step.text();
+      if (count == steps && count < 3 && step.kind() == SyntaxKind::attribute)
+        names[count++] = step.text();
+      ++steps;
     }
   }
 
@@ -40,28 +41,42 @@ struct LeadingNames {
   std::string_view names[3];
   /// Null for the type of a managed resource.
   const AddressRoot* root = nullptr;
+  /// The number of names and indexes in the whole reference.
+  std::size_t steps = 1;
+  /// Whether the reference is a whole string without `${ }`, such as `"var.env"`.
+  bool is_bare = false;
 };
 
-/// Returns whether the module declares the resource, data source or module call with these names.
-using IsDeclared = FunctionRef<bool(const LeadingNames&)>;
+/// Returns whether a reference in a string was meant for Terraform.
+using IsTerraform = FunctionRef<bool(const LeadingNames&)>;
 
 inline void for_each_node(const SyntaxTree& tree, FunctionRef<void(const SyntaxNode&)> found) {
   visit(tree.root(), found);
 }
 
-/// Returns whether a reference can only be Terraform's. `self.location` may be JavaScript.
-inline bool is_certainly_terraform(const LeadingNames& start, IsDeclared is_declared) {
-  if (start.names[1].empty()) return false;
-  if (start.root == nullptr) return is_declared(start);
-  if (start.root->kind == AddressKind::variable || start.root->kind == AddressKind::local)
-    return true;
-  if (start.root->block != nullptr) return is_declared(start);
-  return start.root->word != tofu_root && start.names[1] != applying_attribute &&
+/// Returns whether a reference is to a built-in object, such as `path.module` or `each.key`.
+inline bool is_built_in(const LeadingNames& start) {
+  return start.root != nullptr && start.root->word != tofu_root &&
+         start.names[1] != applying_attribute &&
          grammar::has_word(start.root->attributes, start.names[1]);
 }
 
-/// Returns whether `native` is an expression with references, which are all certainly Terraform's.
-inline bool refers_to_terraform(std::string_view native, IsDeclared is_declared) {
+/// Returns whether a reference has a shape that other languages hardly use, such as
+/// `aws_vpc.main.id`. `api_response.body.id` has it only if `api` is a provider.
+inline bool has_shape_of_reference(const LeadingNames& start,
+                                   FunctionRef<bool(std::string_view)> is_provider) {
+  const AddressKind kind = start.root == nullptr ? AddressKind::resource : start.root->kind;
+  if (start.is_bare || start.names[address_size(start.root) - 1].empty()) return false;
+  if (kind == AddressKind::variable || kind == AddressKind::local) return true;
+  if (start.steps <= address_size(start.root)) return false;
+  if (!is_resource_mode(kind)) return kind == AddressKind::module;
+  const std::string_view type = start.names[start.root == nullptr ? 0 : 1];
+  return type.contains('_') && is_provider(type.substr(0, type.find('_')));
+}
+
+/// Returns whether `native` is an expression that reads a file or has references, which are all
+/// Terraform's.
+inline bool refers_to_terraform(std::string_view native, IsTerraform is_terraform) {
   const ParsedSyntax parsed = parse_expression(native);
   if (!parsed.ok()) return false;
   std::string loop_variables;
@@ -69,16 +84,26 @@ inline bool refers_to_terraform(std::string_view native, IsDeclared is_declared)
   bool has_foreign = false;
   for_each_node(parsed.tree(), [&](const SyntaxNode& node) {
     if (node.kind() == SyntaxKind::name) (loop_variables += node.text()) += ' ';
+    if (node.kind() == SyntaxKind::call &&
+        grammar::has_word("file filebase64 templatefile", node.text()))
+      has_own = true;
     if (node.kind() != SyntaxKind::reference || grammar::has_word(loop_variables, node.text()))
       return;
-    (is_certainly_terraform(LeadingNames(node), is_declared) ? has_own : has_foreign) = true;
+    const LeadingNames start(node);
+    (!start.names[1].empty() && is_terraform(start) ? has_own : has_foreign) = true;
   });
   return has_own && !has_foreign;
 }
 
 /// Returns the first interpolated expression in the literal `text` that refers to Terraform's
 /// objects, or an empty string.
-inline std::string expression_in_literal(std::string_view text, IsDeclared is_declared) {
+inline std::string expression_in_literal(std::string_view text, IsTerraform is_terraform) {
+  if (starts_like_address(text) && text::is_identifier(text.substr(text.find('.') + 1))) {
+    const ParsedSyntax parsed = parse_expression(text);
+    LeadingNames start(parsed.tree().root());
+    start.is_bare = true;
+    return std::string(is_terraform(start) ? text : "");
+  }
   std::string found;
   find_interpolation(text, [&](std::string_view inner) {
     if (!inner.contains('.')) return false;
@@ -88,7 +113,7 @@ inline std::string expression_in_literal(std::string_view text, IsDeclared is_de
       while (c == '"' && found.ends_with('\\')) found.pop_back();
       found += c;
     }
-    if (!refers_to_terraform(found, is_declared)) found.clear();
+    if (!refers_to_terraform(found, is_terraform)) found.clear();
     return !found.empty();
   });
   return found;
@@ -100,14 +125,14 @@ inline ParsedSyntax syntax_of(ValueRef expression) {
 }
 
 /// Like `expression_in_literal`, for a string, or for all literal text in an expression.
-inline std::string expression_in_text_of(ValueRef value, IsDeclared is_declared) {
+inline std::string expression_in_text_of(ValueRef value, IsTerraform is_terraform) {
   if (value.is_text())
-    return value.is_verbatim() ? std::string() : expression_in_literal(value.text(), is_declared);
+    return value.is_verbatim() ? std::string() : expression_in_literal(value.text(), is_terraform);
   std::string found;
   if (const ParsedSyntax parsed = syntax_of(value); parsed.ok()) {
     for_each_node(parsed.tree(), [&](const SyntaxNode& node) {
       if (found.empty() && node.kind() == SyntaxKind::text)
-        found = expression_in_literal(node.text(), is_declared);
+        found = expression_in_literal(node.text(), is_terraform);
     });
   }
   return found;

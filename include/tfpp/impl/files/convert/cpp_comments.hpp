@@ -26,7 +26,7 @@ struct ItemComments {
   /// Returns the code for a value with these comments.
   [[nodiscard]] std::string around(std::string value) const {
     for (std::size_t i = after.size(); i != 0; --i)
-      value = called("comment_after", {value, literal(after[i - 1])});
+      value = called("comment_next_to", {literal(after[i - 1]), value});
     if (above.empty()) return value;
     return called("comment_above", {literal(separated(above, "\n")), value});
   }

@@ -60,7 +60,7 @@ class CodeScope {
 
   /// @param is_declared must outlive the scope
   /// @param parameters receives the names of iterators; must outlive the scope
-  CodeScope(FindObject find, IsDeclared is_declared, NameSet& parameters)
+  CodeScope(FindObject find, IsTerraform is_declared, NameSet& parameters)
       : find_(std::move(find)), is_declared_(is_declared), parameters_(&parameters) {}
 
   /// Sets the top-level block that is being translated.
@@ -69,7 +69,14 @@ class CodeScope {
   /// Returns whether writing might take a string or expression for a mistake, if C++ builds it.
   [[nodiscard]] bool looks_like_mistake(ValueRef value, grammar::Reading reading) const {
     if (!takes_data(reading)) return false;
-    if (!expression_in_text_of(value, is_declared_).empty()) return true;
+    // The program may save the document alone or in a project, so both rules count.
+    const auto is_meant = [&](const LeadingNames& start) {
+      return is_declared_(start) || root_kind(start.names[0]) == AddressKind::local ||
+             is_built_in(start) || binding(start.names[0]) != nullptr ||
+             root_kind(start.names[0]) == AddressKind::self_ ||
+             has_shape_of_reference(start, [](std::string_view /*provider*/) { return true; });
+    };
+    if (!expression_in_text_of(value, is_meant).empty()) return true;
     if (value.is_text() || !block_) return false;
     bool is_found = false;
     if (const ParsedSyntax parsed = syntax_of(value); parsed.ok()) {
@@ -145,7 +152,7 @@ class CodeScope {
   }
 
   FindObject find_;
-  IsDeclared is_declared_;
+  IsTerraform is_declared_;
   BlockRef block_{};
   NameSet* parameters_;
   std::vector<Binding> bindings_{};

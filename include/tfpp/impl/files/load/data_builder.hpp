@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/expr/compare.hpp>
 #include <tfpp/grammar.hpp>
 #include <tfpp/impl/files/load/data_text.hpp>
 #include <tfpp/impl/files/load/node_encoder.hpp>
 #include <tfpp/impl/files/load/reused_stack.hpp>
 #include <tfpp/impl/files/load/seen_names.hpp>
+#include <tfpp/impl/files/load/yaml_places.hpp>
+#include <tfpp/impl/language/credentials/credential_names.hpp>
 
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <string>
 #include <string_view>
 
 namespace tfpp::detail {
@@ -36,7 +40,17 @@ class DataBuilder {
   void append_number(std::string_view digits, std::size_t offset) {
     const std::size_t node = file_.tape().size();
     at(offset).number(digits, LoadedForm::literal);
-    if (file_.is_yaml()) nodes_.note(node, YamlNote::may_be_string);
+    if (!file_.is_yaml()) return;
+    const std::string number = number_as_string(digits);
+    nodes_.note(node, YamlNote::may_be_string,
+                number == digits ? 0 : YamlPlaces::add(doubt_about(digits, number, offset)));
+  }
+
+  /// Appends a null that nobody wrote, as in `tags:`.
+  void append_blank(std::size_t offset) {
+    const std::size_t node = file_.tape().size();
+    at(offset).null(LoadedForm::literal);
+    nodes_.note(node, YamlNote::blank);
   }
 
   /// @param word `true` or `false`, which may also be capitalized or in upper case
@@ -65,6 +79,7 @@ class DataBuilder {
     const std::size_t node = file_.tape().size();
     append_key(name, offset);
     nodes_.note(node, YamlNote::holds_anchors);
+    YamlPlaces::enable();
   }
 
   void open(Tag tag, std::size_t offset) {
@@ -86,6 +101,7 @@ class DataBuilder {
     const std::size_t at = file_.tape().size();
     file_.place_next(offset);
     nodes_.string(name);
+    if (file_.is_yaml()) last_key_ = name;
     const SeenNames::Seen* first = open_.top().names.add(file_.tape(), at, SeenNames::mark_of(name),
                                                          static_cast<TokenIndex>(offset));
     if (first == nullptr || file_.is_full()) return;
@@ -101,6 +117,19 @@ class DataBuilder {
   }
 
  private:
+  /// Explains that Terraform would turn `digits` into `number`, without quoting a secret.
+  [[nodiscard]] std::string doubt_about(std::string_view digits, std::string_view number,
+                                        std::size_t offset) const {
+    constexpr std::size_t longest = 80;
+    const std::string place =
+        printable_line(joined({file_.name(), ":", file_.line_of(offset), ": "}));
+    if (names_credential(last_key_) || number.empty() || digits.size() + number.size() > longest)
+      return joined({place, advice_on_number});
+    return joined({place, "YAML reads ", digits, " as a number, which Terraform would spell ",
+                   number, "; write \"", digits, "\" in quotes for a string, or ", number,
+                   " for the number"});
+  }
+
   struct Open {
     std::size_t at = 0;
     /// The depth of the deepest part so far.
@@ -111,6 +140,7 @@ class DataBuilder {
   DataText& file_;
   NodeEncoder nodes_;
   ReusedStack<Open> open_{};
+  std::string last_key_{};
 };
 
 }  // namespace tfpp::detail

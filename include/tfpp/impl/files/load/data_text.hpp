@@ -66,11 +66,6 @@ class DataText final : public DataFile {
     return false;
   }
 
-  /// Records that the next node is a null that nobody wrote, as in `tags:`.
-  void mark_next_as_blank() { blanks_.insert(tape_.size()); }
-  [[nodiscard]] bool is_blank(ValueRef node) const override {
-    return blanks_.contains(tape_.offset_of(node));
-  }
   /// Records the header of a table, and reports the columns that are not among `members`.
   void set_header(std::size_t offset, const std::vector<std::string>& columns, MemberNames members,
                   bool has_semicolons) {
@@ -80,6 +75,7 @@ class DataText final : public DataFile {
     for (const std::string& column : columns) {
       if (ignores_unknown_keys_ || members.size == 0 || column.empty() || is_among(members, column))
         continue;
+      misspelled_.emplace(no_node, similar_member(members, column));
       add(offset, no_node,
           joined({"unknown column \"", column.substr(0, character_start(column, longest_name)),
                   "\"", advice(members, column)}));
@@ -163,6 +159,7 @@ class DataText final : public DataFile {
   void report_missing(ValueRef object, std::string_view name,
                       const std::string* optional) override {
     const std::size_t count = problems_.size();
+    if (is_misspelled(object, name)) return;
     if (!header_) {
       report(object, joined({"the required attribute \"", name, "\" is missing; add it"}), {});
     } else if (columns_.contains(name)) {
@@ -199,17 +196,20 @@ class DataText final : public DataFile {
       if (is_full()) return;
       const std::string_view key = member.key.text();
       if (key == "//" || is_among(members, key)) continue;
-      if (member.key.yaml_note() != YamlNote::holds_anchors || !suggestion(members, key).empty())
-        report(member.key, joined({"unknown key", advice(members, key)}), key);
+      const std::string_view meant = similar_member(members, key);
+      if (member.key.yaml_note() == YamlNote::holds_anchors && meant.empty()) continue;
+      misspelled_.emplace(tape_.offset_of(object), meant);
+      report(member.key, joined({"unknown key", advice(members, key)}), key);
     }
   }
 
+  /// Returns whether an unknown key or column of `object` has been reported as a slip for `member`.
+  [[nodiscard]] bool is_misspelled(ValueRef object, std::string_view member) const {
+    return misspelled_.contains({header_ ? no_node : tape_.offset_of(object), member});
+  }
+
   [[nodiscard]] std::string suggestion(MemberNames names, std::string_view found) const override {
-    const std::string sought = folded(found);
-    SimilarNames similar(sought);
-    std::string_view best;
-    for (const std::string_view name : names)
-      if (!name.empty() && similar.consider(folded(name))) best = name;
+    const std::string_view best = similar_member(names, found);
     return best.empty() ? std::string() : joined({"; did you mean \"", best, "\"?"});
   }
 
@@ -348,6 +348,15 @@ class DataText final : public DataFile {
     return sought;
   }
 
+  static std::string_view similar_member(MemberNames names, std::string_view found) {
+    const std::string sought = folded(found);
+    SimilarNames similar(sought);
+    std::string_view best;
+    for (const std::string_view name : names)
+      if (!name.empty() && similar.consider(folded(name))) best = name;
+    return best;
+  }
+
   static bool is_among(MemberNames names, std::string_view name) {
     return std::ranges::any_of(names,
                                [&](std::string_view member) { return names_member(name, member); });
@@ -375,10 +384,10 @@ class DataText final : public DataFile {
   std::vector<Problem> problems_{};
   /// The nodes about which nothing more is reported.
   std::set<std::size_t> rejected_{};
+  /// The members that an unknown key suggests, by the node of its object.
+  std::set<std::pair<std::size_t, std::string_view>> misspelled_{};
   /// The offsets at which lines start. It is empty until a line is needed.
   mutable std::vector<std::size_t> line_starts_{};
-  // For YAML, by node.
-  std::set<std::size_t> blanks_{};
   // For a table.
   std::optional<std::size_t> header_{};
   std::set<std::string, std::less<>> columns_{};

@@ -29,7 +29,7 @@ TFPP_INLINE JsonValue parse_json_object(std::string_view text, const std::string
   constexpr grammar::Reading reading = grammar::Reading::literal_data;
   const ParsedValue parsed = parse_value(std::string(saved.json()), reading);
   if (parsed && parsed.value().is_object())
-    return JsonValue(ValueReader(parsed.value(), {{}, {}, reading}));
+    return of_any_shape(JsonValue(ValueReader(parsed.value(), {{}, {}, reading})));
   Diagnostic problem =
       diagnostic_for_path({rules::root_not_object, "Expected one JSON object."}, name);
   if (std::string reason = saved.explanation(); !reason.empty()) {
@@ -61,7 +61,8 @@ TFPP_INLINE JsonValue load_json_object(const std::string& path, Diagnostics& dia
 }
 
 TFPP_INLINE std::string string_in(const ValueReader& object, std::string_view name) {
-  return object[name].is_string() ? object[name].as_string() : std::string();
+  const ValueReader member = if_literal(object)[name];
+  return member.is_string() ? member.as_string() : std::string();
 }
 
 }  // namespace detail

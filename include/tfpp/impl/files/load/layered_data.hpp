@@ -45,10 +45,6 @@ class LayeredData final : public DataFile {
     const Part part = parts_of(node_of(scalar)).back();
     return part.layer->reread({part.value, place_of(scalar)}, wanted);
   }
-  [[nodiscard]] bool is_blank(ValueRef node) const override {
-    const Part part = parts_of(node).back();
-    return part.layer->is_blank(part.value);
-  }
   [[nodiscard]] ValueRef member(ValueRef object, std::string_view name) override {
     Parts values;
     for (const Part& part : parts_of(object))
@@ -80,6 +76,8 @@ class LayeredData final : public DataFile {
   }
   void report_missing(ValueRef object, std::string_view name,
                       const std::string* optional) override {
+    for (const Part& one : parts_of(object))
+      if (one.layer->is_misspelled(one.value, name)) return;
     // The earliest layer is the one that other merges share.
     const Part part = parts_of(object).front();
     part.layer->report_missing(part.value, name, optional);
@@ -162,7 +160,7 @@ class LayeredData final : public DataFile {
   /// Commenting out the last member of a mapping leaves a key without a value, which is null.
   static void reject_if_erased(const Parts& parts, std::size_t index) {
     const Part& part = parts[index];
-    if (!part.layer->is_blank(part.value)) return;
+    if (part.value.yaml_note() != YamlNote::blank) return;
     if (!parts[index - 1].value.is_object() && !parts[index - 1].value.is_null())
       part.layer->reject(part.value,
                          joined({"the key has no value; delete it to keep the value from ",

@@ -33,9 +33,10 @@ class NodeEncoder {
   }
 
   /// Adds a note to the scalar or key at the offset `at`.
-  void note(std::size_t at, YamlNote note) {
+  /// @param place see `ValueRef::yaml_place`
+  void note(std::size_t at, YamlNote note, std::size_t place = 0) {
     Node node = read_node(tape_.bytes_at(at));
-    node.aux = static_cast<std::uint16_t>(note);
+    node.aux = static_cast<std::uint16_t>(static_cast<std::size_t>(note) | place << yaml_note_bits);
     write_node(tape_.bytes_at(at), node);
   }
 

@@ -18,8 +18,12 @@ namespace tfpp::detail {
 /// Reads the events of a YAML document into one value, with its aliases and merge keys expanded.
 class YamlData {
  public:
-  explicit YamlData(DataText& file)
-      : file_(file), out_(file), bytes_left_(DataBuilder::most_bytes(file.contents().size())) {
+  /// @param keeps_anchor_keys whether to keep a key such as `x-base` that only holds anchors
+  YamlData(DataText& file, bool keeps_anchor_keys)
+      : file_(file),
+        keeps_anchor_keys_(keeps_anchor_keys),
+        out_(file),
+        bytes_left_(DataBuilder::most_bytes(file.contents().size())) {
     const std::string& text = file.contents();
     for (std::size_t at = 0; (at = text.find('\n', at)) != std::string::npos;)
       lines_.push_back(++at);
@@ -164,6 +168,7 @@ class YamlData {
       for (const auto& [key, value] : entries_of(node, level)) {
         const std::string& name = events_[links_[key].target].text;
         if (level == 0 && exists_for_anchors(name, value)) {
+          if (!keeps_anchor_keys_ && is_hidden(name)) continue;
           out_.append_anchor_key(name, place_of(key));
         } else {
           out_.append_key(name, place_of(key));
@@ -264,7 +269,7 @@ class YamlData {
     const auto is_any = [&](std::string_view a, std::string_view b, std::string_view c) {
       return is_open && (word == a || word == b || word == c);
     };
-    if (word.empty() && is_open && scalar.tag.empty()) file_.mark_next_as_blank();
+    if (word.empty() && is_open && scalar.tag.empty()) return out_.append_blank(offset);
     if (is_any("null", "Null", "NULL") || is_any("~", "", ""))
       return out_.at(offset).null(LoadedForm::literal);
     if (is_any("true", "True", "TRUE") || is_any("false", "False", "FALSE"))
@@ -335,11 +340,15 @@ class YamlData {
     return merged;
   }
 
+  /// Returns whether a key has one of the prefixes that other tools use for their anchors.
+  static bool is_hidden(std::string_view key) noexcept {
+    return key.starts_with("x-") || key.starts_with('.') || key.starts_with('_');
+  }
+
   /// Returns whether the value is there for aliases, or all its parts have anchors and one is.
   /// An unused one may be a setting that is indented wrongly, unless its key says otherwise.
   [[nodiscard]] bool exists_for_anchors(std::string_view key, std::size_t value) const {
-    const bool is_set_apart = key.starts_with("x-") || key.starts_with('.') ||
-                              key.starts_with('_') || key.contains("default");
+    const bool is_set_apart = is_hidden(key) || key.contains("default");
     const auto is_preset = [&](std::size_t node) {
       const Kind kind = events_[node].kind;
       return kind != Kind::alias && events_[node].anchor != 0 &&
@@ -357,6 +366,7 @@ class YamlData {
   }
 
   DataText& file_;
+  bool keeps_anchor_keys_;
   DataBuilder out_;
   std::uint64_t bytes_left_;
   /// The offset of each line.

@@ -22,7 +22,8 @@ namespace tfpp::detail {
 template <class F>
 void for_each_requirement(const Document& document, const F& f) {
   for (const BlockView& terraform : document.blocks(grammar::terraform_block.name)) {
-    for (const BlockView& required : terraform.blocks(grammar::required_providers_block.name))
+    for (const BlockView& required :
+         terraform.static_blocks(grammar::required_providers_block.name))
       for (const ArgumentView& entry : required.arguments()) f(entry.name, entry.value);
   }
 }
@@ -40,7 +41,7 @@ void for_each_version_constraint(const Document& document, const F& f) {
     offer(name, if_literal(entry)["version"].exists() ? if_literal(entry)["version"] : entry);
   });
   for (const BlockView& provider : document.blocks(grammar::provider_block.name))
-    offer(provider.label(0), provider.get("version"));
+    offer(provider.label(0), provider.argument("version"));
 }
 
 /// Calls `f(block)` for each provider configuration, resource, data source, list and action.
@@ -49,7 +50,7 @@ void for_each_provider_block(const Document& document, const F& f) {
   for (const BlockView& block : document.blocks()) {
     if (block.row() == grammar::provider_block || schema_kind_of(block.row())) f(block);
     if (block.row() != grammar::check_block) continue;
-    for (const BlockView& data : block.blocks(grammar::scoped_data_block.name)) f(data);
+    for (const BlockView& data : block.static_blocks(grammar::scoped_data_block.name)) f(data);
   }
 }
 

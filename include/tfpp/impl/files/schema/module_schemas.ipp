@@ -39,7 +39,7 @@ TFPP_INLINE ModuleSchemas::ModuleSchemas(const Document& module, const Schemas* 
 TFPP_INLINE void ModuleSchemas::add_blocks(const Document& file) {
   for_each_provider_block(file, [&](const BlockView& block) {
     if (block.row() == grammar::provider_block) return;
-    const std::string_view name = provider_name(text_in(block.get("provider"))).name;
+    const std::string_view name = provider_name(text_in(block.argument("provider"))).name;
     if (!name.empty() && name != implied_local_name(block.label(0)))
       chosen_[key(block.row(), block.label(0), block.label(1))] = name;
   });
@@ -87,7 +87,7 @@ TFPP_INLINE bool ModuleSchemas::describes(const Document& file) const {
 TFPP_INLINE void ModuleSchemas::for_each_in(const BlockView& block, Found found) const {
   if (!schemas_) return;
   if (block.row() == grammar::check_block)
-    for (const BlockView& data : block.blocks(grammar::scoped_data_block.name))
+    for (const BlockView& data : block.static_blocks(grammar::scoped_data_block.name))
       for_each_in(data, found);
   SchemaItem schema = of(block);
   if (const std::optional<SchemaKind> kind = schema_kind_of(block.row()); kind && !schema) {

@@ -127,8 +127,8 @@ class SchemaUsage {
     for (const BlockView& block : use.blocks) {
       const bool has_config = block.row().content == grammar::Content::closed;
       if (change.path.empty() ||
-          affects(has_config ? block.block(grammar::config_block.name) : block, change.path, change,
-                  after))
+          affects(has_config ? block.static_block(grammar::config_block.name) : block, change.path,
+                  change, after))
         out.insert(block.address());
     }
     if (change.path.empty() || !matters_to_readers(change.aspect)) return;
@@ -151,9 +151,9 @@ class SchemaUsage {
   /// Returns whether a change at `path` within `body` affects what the body sets or omits.
   static bool affects(const BlockView& body, Path path, const SchemaChange& change,
                       SchemaItem after) {
-    const ValueReader value = body.get(path[0]);
+    const ValueReader value = body.argument(path[0]);
     const bool has_value = value.exists() && !value.is_null();
-    std::vector<BlockView> nested = body.blocks(path[0]);
+    std::vector<BlockView> nested = body.static_blocks(path[0]);
     const bool is_generated = add_generated(body, path[0], nested);
     if (path.size() > 1) {
       // The contents of an expression are unknown.
@@ -185,13 +185,13 @@ class SchemaUsage {
                             std::vector<BlockView>& out) {
     const std::size_t size = out.size();
     const auto add = [&](const BlockView& dynamic) {
-      out.push_back(dynamic.block(grammar::dynamic_content_block.name));
+      out.push_back(dynamic.static_block(grammar::dynamic_content_block.name));
     };
-    for (const BlockView& dynamic : body.blocks(grammar::dynamic_block.name)) {
+    for (const BlockView& dynamic : body.static_blocks(grammar::dynamic_block.name)) {
       if (dynamic.label(0) == type) add(dynamic);
       // Within a block that is stored as a value, the label is one more level of objects.
       if (dynamic.label_count() != 0) continue;
-      for (const BlockView& labeled : dynamic.blocks(type)) add(labeled);
+      for (const BlockView& labeled : dynamic.static_blocks(type)) add(labeled);
     }
     return out.size() != size;
   }

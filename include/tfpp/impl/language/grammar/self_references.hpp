@@ -18,4 +18,9 @@ constexpr bool may_refer_to_owner(const grammar::BlockType& owner, std::string_v
   return grammar::find_nested_block(owner, item) != nullptr;
 }
 
+/// Returns whether `self` means the resource inside a nested block of this `row`.
+constexpr bool defines_self(const grammar::BlockType& row) noexcept {
+  return grammar::has_word("provisioner connection postcondition", row.name);
+}
+
 }  // namespace tfpp::detail

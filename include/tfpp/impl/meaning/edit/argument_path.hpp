@@ -114,6 +114,8 @@ class ArgumentPath {
         fail_without_index(path_, steps_.back().name, meaning_, position_);
       return adapt_removal();
     }
+    if (ends_with_name && selected_ && (meaning_.generator || meaning_.blocks.size() > 1))
+      fail_without_index(path_, steps_.back().name, meaning_, position_);
     if (ends_with_name && is_attribute_ && is_at_one_block() && selected_.is_list())
       enter({.is_index = true});
     if (selected_) adapt_object(Value(given_));

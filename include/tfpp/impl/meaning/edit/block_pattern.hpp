@@ -38,13 +38,12 @@ bool is_of_class(const BlockView& block, [[maybe_unused]] std::string_view patte
     if (block.label(0) != B::tfpp_type) return false;
   }
   if constexpr (requires { B::tfpp_source; }) {
-    if (pattern != block.label(0) && !calls_module(block, B::tfpp_source)) return false;
+    if (pattern.substr(pattern.find('.') + 1) != block.label(0) &&
+        !calls_module(block, B::tfpp_source))
+      return false;
   }
   return row_of_class<B>() == block.row();
 }
-
-/// Matches the labels of a block against the dot-separated parts of `pattern`.
-bool labels_match(const BlockView& block, std::string_view pattern);
 
 }  // namespace tfpp::detail
 

@@ -172,7 +172,7 @@ TFPP_INLINE void merge_into(BodyStore& body, const Name& name, const ValueView& 
   if (members.is_absent()) return;
   const Value stored(members);
   const ValueReader added(node_of(stored), {});
-  const ValueReader before = body.get(name.view());
+  const ValueReader before = body.view().argument(name.view());
   for (const ValueReader& side : {before, added}) {
     if (side.is_null() || side.is_object() || may_yield_object(side)) continue;
     const bool is_text = side.is_expr() && unwrapped(side).view().is_template;

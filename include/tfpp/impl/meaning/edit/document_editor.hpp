@@ -3,6 +3,7 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/document.hpp>
+#include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/impl/document/view/block_finder.hpp>
 #include <tfpp/impl/meaning/edit/checkpoint.hpp>
 
@@ -86,6 +87,17 @@ class DocumentEditor {
                    if (fate != Fate::dropped) blocks.entries.push_back(old.entry(id));
                  });
     Checkpoint::install(document_, blocks);
+  }
+
+  /// Makes writing accept all strings, once they have been examined; see suspects.hpp.
+  void clear_suspects() {
+    if (!tape_of(document_).items().may_hold_marks_or_suspects()) return;
+    rebuild([](BlockRef block, std::uint32_t, Tape& tape) {
+      const std::size_t at = tape.size();
+      tape.append(block);
+      TapeBuilder(tape).clear_suspects(tape.cursor<BlockRef>(at).items());
+      return Fate::rewritten;
+    });
   }
 
  private:

@@ -6,6 +6,7 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/tape/loaded_file.hpp>
+#include <tfpp/impl/document/view/label_pattern.hpp>
 #include <tfpp/impl/meaning/edit/data_source_locals.hpp>
 #include <tfpp/impl/meaning/edit/document_editor.hpp>
 #include <tfpp/impl/meaning/edit/filter.hpp>
@@ -162,9 +163,12 @@ inline BodyStore edit_settings(Document& document, const Watch& watch,
 inline Serials matching_serials(const Document& document, BlockCondition is_wanted,
                                 std::string_view pattern) {
   Serials serials;
+  std::vector<std::string> parts;
   for (const BlockTree::Entry& entry : tree_of(document).entries()) {
     const BlockView block(block_of(document, entry));
-    if (is_wanted(block) && labels_match(block, pattern)) serials.push_back(entry.serial);
+    if (!is_wanted(block)) continue;
+    if (parts.empty()) parts = checked_patterns(block.row(), pattern);
+    if (labels_match(parts, names_of(block))) serials.push_back(entry.serial);
   }
   return serials;
 }
@@ -318,6 +322,7 @@ TFPP_INLINE void move_block(Document& from, std::string_view address, Document& 
     if (detail::Checkpoint::is_edited(to))
       detail::Checkpoint::record(from, {.moved = detail::tree_of(from).entry(entry).serial});
   }
+  detail::DocumentAccess::inherit_loss(to, from);
   detail::erase_only(from, address);
   for (const std::string& local : added.unused(locals)) {
     const detail::BodyStore orphan = detail::with_more_notes(

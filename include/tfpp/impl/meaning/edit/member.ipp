@@ -232,8 +232,8 @@ class PathSetter {
 
   void set_in_only_argument(BodyStore& body, const std::vector<PathStep>& steps) const {
     const std::string& name = steps.front().name;
-    const ValueReader before = body.get(name);
-    if (!passes_comment(before, steps) || body.blocks(name).empty() ||
+    const ValueReader before = body.view().argument(name);
+    if (!passes_comment(before, steps) || body.static_blocks(name).empty() ||
         (body.node() && is_built_in_resource(body.node())))
       return set_in_value(body, steps);
     const std::vector<PathStep> inner(steps.begin() + (steps[1].is_index ? 2 : 1), steps.end());
@@ -250,7 +250,7 @@ class PathSetter {
   void set_in_value(BodyStore& body, const std::vector<PathStep>& steps) const {
     const std::string& name = steps.front().name;
     const MemberSetter setter(path_, steps, value_);
-    const ValueReader before = body.get(name);
+    const ValueReader before = body.view().argument(name);
     const Value changed = setter.apply(before, 1);
     const Items all = body.items();
     const ArgumentRef argument = all.argument(name);

@@ -97,11 +97,11 @@ class Merger {
         earlier.row() != grammar::terraform_block)
       return Access::store(earlier) == Access::store(later);
     for (const ArgumentView& argument : later.arguments()) {
-      const ValueReader other = earlier.get(argument.name);
+      const ValueReader other = earlier.argument(argument.name);
       if (!other.exists() || !(other.to_value() == argument.value.to_value())) return false;
     }
     for (const BlockView& nested : later.blocks()) {
-      const BlockView other = earlier.block(nested.type());
+      const BlockView other = earlier.static_block(nested.type());
       if (!other || !(Access::store(other) == Access::store(nested))) return false;
     }
     return true;

@@ -27,7 +27,9 @@ inline std::vector<BlockView> blocks_in_argument(const BodyStore& block, ItemRef
                                                  std::string_view type) {
   if (!item.as_argument() || item.name() != type) return {};
   const Items rest = block.items().from(item);
-  return BodyStore(block.row()).with_items(rest.before(rest.after(item).front())).blocks(type);
+  return BodyStore(block.row())
+      .with_items(rest.before(rest.after(item).front()))
+      .static_blocks(type);
 }
 
 /// Returns whether `item` is an argument that may supply blocks of `type` in another way than as

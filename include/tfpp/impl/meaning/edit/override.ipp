@@ -118,7 +118,7 @@ class Overrider {
   // The terraform block.
 
   void override_requirements(const BlockView& block) {
-    for (const BlockView& requirements : block.blocks("required_providers")) {
+    for (const BlockView& requirements : block.static_blocks("required_providers")) {
       const std::uint32_t entry = terraform_with("required_providers");
       BodyStore target = Access::store(BlockView(editor_.block(entry)));
       target.edit_block("required_providers", requirements.where(), [&](BodyStore& body) {
@@ -133,7 +133,7 @@ class Overrider {
   void override_versions(const Document& override) {
     bool first = true;
     for (const BlockView& block : override.blocks(grammar::terraform_block.name)) {
-      const ValueReader version = block.get("required_version");
+      const ValueReader version = block.argument("required_version");
       if (!version.exists()) continue;
       const Stored value{node_of(version)};
       if (std::exchange(first, false)) {
@@ -159,7 +159,7 @@ class Overrider {
   void override_backend(const Document& override, const grammar::BlockType& row) {
     std::vector<BlockView> found;
     for (const BlockView& block : override.blocks(grammar::terraform_block.name))
-      for (const BlockView& nested : block.blocks(row.name)) found.push_back(nested);
+      for (const BlockView& nested : block.static_blocks(row.name)) found.push_back(nested);
     if (found.empty()) return;
     if (found.size() > 1) {
       const bool is_cloud = row == grammar::cloud_block;
@@ -199,7 +199,7 @@ class Overrider {
     const std::vector<std::uint32_t> all = terraform_blocks();
     for (const std::uint32_t entry : all) {
       const BlockView block(editor_.block(entry));
-      if (block.get(name).exists() || block.block(name)) return entry;
+      if (block.argument(name).exists() || block.static_block(name)) return entry;
     }
     if (!all.empty()) return all.front();
     add(new_terraform(std::source_location::current()));

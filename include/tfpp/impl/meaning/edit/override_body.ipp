@@ -16,11 +16,11 @@ namespace tfpp::detail {
 TFPP_INLINE OverriddenBody::OverriddenBody(BodyStore base, const BlockView& over,
                                            std::vector<OverrideProblem>& problems)
     : body_(std::move(base)), over_(over), problems_(problems) {
-  if (const BlockView escape = body_.view().block("_")) {
+  if (const BlockView escape = body_.view().static_block("_")) {
     escape_ = Access::store(escape);
     body_ = without_blocks(body_, "_");
   }
-  const BlockView over_escape = over.block("_");
+  const BlockView over_escape = over.static_block("_");
   replace_blocks(over);
   if (over_escape) replace_blocks(over_escape);
   for (const ItemRef item : Access::items(over)) apply(item);
@@ -135,7 +135,7 @@ TFPP_INLINE void OverriddenBody::apply_lifecycle(const BlockView& over) {
       reject_condition(nested.type());
   }
   std::vector<ArgumentView> changes;
-  const ValueReader before = body_.view().block("lifecycle").get("ignore_changes");
+  const ValueReader before = body_.view().static_block("lifecycle").argument("ignore_changes");
   const bool ignores_all = before.exists() && before.kind() == ValueKind::text;
   for (const ArgumentView& argument : over.arguments()) {
     const OverrideEffect effect = argument_override(over.row(), argument.name).effect;
@@ -155,7 +155,7 @@ TFPP_INLINE void OverriddenBody::apply_lifecycle(const BlockView& over) {
 TFPP_INLINE BodyStore& OverriddenBody::escape() {
   if (!escape_.is_block()) {
     const grammar::BlockType* row = grammar::find_block(body_.row(), "_");
-    escape_ = BodyStore(*row, "_", {}, over_.block("_").where());
+    escape_ = BodyStore(*row, "_", {}, over_.static_block("_").where());
   }
   return escape_;
 }

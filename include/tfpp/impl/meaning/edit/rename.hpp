@@ -9,6 +9,7 @@
 #include <tfpp/impl/meaning/edit/document_editor.hpp>
 #include <tfpp/impl/meaning/edit/rewriter.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -59,8 +60,10 @@ class Renamer {
     DocumentEditor editor(document_);
     if (!is_declared_elsewhere()) entry_ = editor.entry_at(from_text_);
     check();
-    const bool adds_move = is_moved_ && from_.text() != to_.text();
-    const std::string successor = adds_move ? earlier_successor() : std::string();
+    const bool is_move = is_moved_ && from_.text() != to_.text();
+    const bool adds_move = is_move && entry_ != BlockTree::none &&
+                           !FileName(DocumentAccess::source(document_).name).is_override();
+    const std::string successor = is_move ? earlier_successor() : std::string();
     reference_ = from_.reference();
     const auto replace = [this](std::string_view text, TextRole role,
                                 std::span<const std::string_view> names) {
@@ -91,25 +94,33 @@ class Renamer {
     fail({"cannot rename ", from_text_, " to ", to_text_, ": ", joined(reason)});
   }
 
-  /// Returns whether this is a test or mock file, and the address belongs to the module under test.
+  [[nodiscard]] bool is_mentioned(const BlockAddress& address, bool with_moves) const {
+    return std::ranges::any_of(tree_of(document_).entries(), [&](const BlockTree::Entry& entry) {
+      const BlockRef block = block_of(document_, entry);
+      return (with_moves || block.row() != grammar::moved_block) && mentions(block, address);
+    });
+  }
+
+  [[nodiscard]] bool is_test() const {
+    return document_.kind() == FileKind::test || document_.kind() == FileKind::mock;
+  }
+
+  /// Returns whether the address belongs to another file of the module, or to the module under
+  /// test.
   [[nodiscard]] bool is_declared_elsewhere() const {
-    if (document_.kind() != FileKind::test && document_.kind() != FileKind::mock) return false;
     if (BlockFinder(document_).find(from_) != BlockTree::none) return false;
+    if (!is_test()) return is_mentioned(from_, /*with_moves=*/true);
     if (from_.type == grammar::variable_block.name || from_.type == grammar::output_block.name)
       reject(
           {"the module under test declares it, and a test file also names it in other ways; "
            "change the run blocks with edit<Run>"});
-    if (from_.type == grammar::run_block.name || !from_.reference()) return false;
-    if (is_moved_)
-      reject(
-          {"a test file cannot hold a moved block; set RenameOptions::moved only for the module"});
-    return true;
+    return from_.type != grammar::run_block.name && from_.reference();
   }
 
   /// Returns whether `block` is a run whose references are to a module of its own choice.
   static bool tests_other_module(BlockRef block) {
     if (block.row() != grammar::run_block) return false;
-    const auto modules = BlockView(block).blocks(grammar::module_block.name);
+    const auto modules = BlockView(block).static_blocks(grammar::module_block.name);
     if (modules.empty()) return false;
     const std::string_view source = argument_text_of(node_of(modules[0]), "source");
     return source != "./" && source != ".";
@@ -137,10 +148,10 @@ class Renamer {
       reject({"the default configuration is used implicitly; only aliases can be renamed"});
     const std::string_view name = last_name(to_);
     if (!text::is_identifier(name)) reject({"\"", name, "\" is not a valid identifier"});
-    if (entry_ == BlockTree::none) return;
-    const BlockRef block = finder.block(entry_);
-    if (!from_.local && from_.identity.empty())
-      check_labels(block.row(), from_.type, {new_labels_.data(), new_labels_.size()});
+    if (entry_ == BlockTree::none && is_test()) return;
+    if (entry_ != BlockTree::none && !from_.local && from_.identity.empty())
+      check_labels(finder.block(entry_).row(), from_.type,
+                   {new_labels_.data(), new_labels_.size()});
     std::uint32_t existing = finder.find(to_);
     // The name may also be taken by a data source inside a `check` block.
     if (existing == BlockTree::none && from_.type == grammar::data_block.name)
@@ -149,6 +160,9 @@ class Renamer {
     if (existing != BlockTree::none && from_text_ != to_text_) {
       reject({"that name is already used by the block at ", block_place(finder.block(existing))});
     }
+    if (entry_ == BlockTree::none && from_text_ != to_text_ &&
+        is_mentioned(to_, /*with_moves=*/false))
+      reject({"this file refers to both, so the new name seems to be in use"});
     const bool has_objects =
         from_.type == grammar::resource_block.name || from_.type == grammar::module_block.name;
     if (is_moved_ && !has_objects)

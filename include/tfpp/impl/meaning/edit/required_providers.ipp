@@ -25,7 +25,7 @@ inline bool declare_providers(Document& document, const Body& missing,
   for (std::uint32_t entry = 0; entry < document.size(); ++entry) {
     const BlockView block(editor.block(entry));
     if (block.row() != grammar::terraform_block) continue;
-    if (home == BlockTree::none || block.block(grammar::required_providers_block.name))
+    if (home == BlockTree::none || block.static_block(grammar::required_providers_block.name))
       home = entry;
   }
   const bool has_home = home != BlockTree::none;
@@ -33,13 +33,14 @@ inline bool declare_providers(Document& document, const Body& missing,
       has_home ? BlockView(editor.block(home)).copy<Terraform>() : Terraform(where);
 
   bool has_changed = false;
-  if (const ValueReader built_in = missing.get(detail::built_in_provider); built_in.exists()) {
+  if (const ValueReader built_in = missing.view().argument(detail::built_in_provider);
+      built_in.exists()) {
     settings.required_provider(detail::built_in_provider,
                                {if_literal(built_in)["source"].as_string()}, where);
     has_changed = true;
   }
   for (const KnownProvider& provider : known) {
-    if (!missing.get(provider.local_name).exists()) continue;
+    if (!missing.view().argument(provider.local_name).exists()) continue;
     settings.required_provider(provider.local_name, {provider.source, provider.version}, where);
     has_changed = true;
   }
@@ -57,7 +58,7 @@ inline int rank_as_home(const EditedFile& file) {
   if (file.is_override) return 0;
   const std::vector<BlockView> settings = file.document.blocks(grammar::terraform_block.name);
   for (const BlockView& block : settings)
-    if (block.block(grammar::required_providers_block.name)) return 6;
+    if (block.static_block(grammar::required_providers_block.name)) return 6;
   if (file.is_text) return 1;
   if (!settings.empty()) return 5;
   if (file.document.empty()) return 2;
@@ -74,7 +75,8 @@ inline Body missing_providers(const std::vector<EditedFile>& files) {
   }
   for (const EditedFile& file : files) {
     for (const BlockView& settings : file.document.blocks(grammar::terraform_block.name)) {
-      for (const BlockView& required : settings.blocks(grammar::required_providers_block.name)) {
+      for (const BlockView& required :
+           settings.static_blocks(grammar::required_providers_block.name)) {
         for (const ArgumentView& entry : required.arguments())
           static_cast<BodyStore&>(missing).erase(std::string(entry.name));
       }

@@ -99,20 +99,15 @@ class ScopeMistakes {
   /// Reports a string with the address that a block had before its scope added the prefix.
   void check_text() {
     if (!block_.items().may_hold_marks_or_suspects()) return;
-    const auto is_declared = [&](const LeadingNames& start) {
-      return static_cast<bool>(block_at(start.address()));
-    };
     const auto was_declared = [&](const LeadingNames& start) {
-      return is_declared(start) || unprefixed_.contains(start.address());
+      return block_at(start.address()) || unprefixed_.contains(start.address());
     };
     walk_block(block_, [&](const ValuePosition& at) {
       const ValueRef value = node_of(at.value);
       if ((!value.is_text() && !value.is_expression()) || !value.is_suspected_of(Suspect::text) ||
           !takes_data(place_of(at.value).reading))
         return;
-      const std::string native = expression_in_text_of(value, was_declared);
-      // The search of the whole module reports the others.
-      if (!native.empty() && expression_in_text_of(value, is_declared).empty())
+      if (const std::string native = expression_in_text_of(value, was_declared); !native.empty())
         report("reference-in-text", value, {advice_on_reference(native)});
     });
   }

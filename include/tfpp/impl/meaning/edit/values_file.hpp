@@ -4,8 +4,10 @@
 #include <tfpp/access.hpp>
 #include <tfpp/api/edit/member.hpp>
 #include <tfpp/document.hpp>
+#include <tfpp/impl/document/expr/for_variables.hpp>
 #include <tfpp/value.hpp>
 
+#include <cstddef>
 #include <initializer_list>
 #include <optional>
 #include <string_view>
@@ -30,7 +32,7 @@ class ValuesFile : public Document {
   template <class Self>
   Self set(this Self&& me, const Name& name, const LiteralView& value) {
     BodyStore& values = changed(me);
-    value.is_absent() ? values.erase(name) : values.set(name, Literal(value));
+    value.is_absent() ? values.erase(name) : values.set(name, stored(value, 0));
     return me;
   }
   /// Sets the member or element at `path` to `value`, and keeps the rest, like `set_in` of a block.
@@ -44,8 +46,8 @@ class ValuesFile : public Document {
       return me;
     }
     // The value may be a range that can be read only once.
-    const Literal stored(value);
-    if (const auto name = set_inside(values, path, stored)) values.set(Name(*name), stored);
+    const Literal once = stored(value, 0);
+    if (const auto name = set_inside(values, path, once)) values.set(Name(*name), once);
     return me;
   }
   /// Sets each of the `members` of a map, a struct or a JSON object, or none if it throws.
@@ -53,7 +55,7 @@ class ValuesFile : public Document {
   ///     values.set_arguments(std::map<std::string, int>{{"size", 8}});  // "size": 8
   template <class Self>
   Self set_arguments(this Self&& me, const LiteralView& members) {
-    changed(me).set_ordinary(Literal(members), no_location);
+    changed(me).set_ordinary(stored(members, 1), no_location);
     return me;
   }
   /// Removes a value. Does nothing if it is not set.
@@ -114,6 +116,9 @@ class ValuesFile : public Document {
   }
 
  private:
+  static Literal stored(const LiteralView& value, std::size_t depth) {
+    return ForVariables<LiteralView>{value, depth};
+  }
   static BodyStore& changed(auto& me) {
     return DocumentAccess::changed_header(changeable<Document>(me));
   }

@@ -2,17 +2,14 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/expr/for_variables.hpp>
 #include <tfpp/impl/document/tape/tape_encoder.hpp>
 #include <tfpp/variable_values.hpp>
 
 namespace tfpp {
 
 TFPP_INLINE VariableValues VariableValues::from(const LiteralView& members) {
-  detail::Tape tape;
-  detail::TapeEncoder encoder(tape, detail::EncodeMode::literal);
-  encoder.set_restores_defaults();
-  encoder.encode(members);
-  const Literal stored(detail::Stored{tape.cursor<detail::ValueRef>()});
+  const Literal stored(detail::ForVariables<LiteralView>{members, 1});
   if (stored.kind() != ValueKind::object)
     detail::fail(
         {"VariableValues::from: expected an object, but found ", detail::name_of(stored.kind())});

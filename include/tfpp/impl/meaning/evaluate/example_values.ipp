@@ -24,13 +24,13 @@ inline Literal empty_value(const EvaluatedType& type) {
       return "";
     case EvaluatedKind::list:
     case EvaluatedKind::set:
-      return std::vector<Literal>();
+      return Literal(std::vector<Literal>());
     case EvaluatedKind::map:
       return std::map<std::string, Literal>();
     case EvaluatedKind::tuple: {
       std::vector<Literal> out;
       for (const EvaluatedType& element : type.elements()) out.push_back(empty_value(element));
-      return out;
+      return Literal(out);
     }
     case EvaluatedKind::object: {
       std::map<std::string, Literal> out;
@@ -49,15 +49,15 @@ TFPP_INLINE VariableValues example_values(const Document& document) {
   VariableValues out;
   for (const BlockView& variable : document.variables()) {
     const std::string name(variable.label(0));
-    const ValueReader type = variable.get("type");
-    if (const ValueReader value = variable.get("default"); value.exists()) {
+    const ValueReader type = variable.argument("type");
+    if (const ValueReader value = variable.argument("default"); value.exists()) {
       out.set(name, Literal(value.as<Value>()));
     } else {
       out.set(name,
               detail::empty_value(type.exists() ? detail::TypeConstraint(type.as_type()).type()
                                                 : EvaluatedType()));
     }
-    if (const ValueReader description = variable.get("description"); description.exists())
+    if (const ValueReader description = variable.argument("description"); description.exists())
       out.comment(detail::joined({name, ": ", description.as_string()}));
   }
   return out;

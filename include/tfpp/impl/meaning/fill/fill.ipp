@@ -3,6 +3,7 @@
 
 #include <tfpp/fill.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/expr/for_variables.hpp>
 #include <tfpp/impl/document/write/mistakes.hpp>
 #include <tfpp/impl/meaning/edit/document_editor.hpp>
 #include <tfpp/impl/meaning/fill/block_filler.hpp>
@@ -17,21 +18,24 @@ namespace tfpp {
 namespace detail {
 
 /// Returns a copy of the `values` for a call of `function`.
-inline Value checked_values(std::string_view function, const ValueView& values) {
+inline Value checked_values(std::string_view function, const ValueView& values,
+                            const Document& model) {
   InputProblems problems;
   Value stored = nullptr;
   const auto store = [&] {
-    stored = values;
+    stored = ForVariables<ValueView>{values, 1};
     if (stored.kind() != ValueKind::object)
       fail({function, " takes an object, such as {{\"env\", \"prod\"}}, but found ",
             name_of(stored.kind())});
   };
   if (!problems.attempt(store, rules::invalid_variable_value)) problems.reject();
+  // A struct, a map or a Boost.JSON value is data, whose author cannot write `as_is`.
+  if (values.as_members() == nullptr && values.as_stored() == nullptr) return stored;
   for (const MemberRef member : node_of(stored).members()) {
     problems.attempt([&] {
       try {
-        reject_references_in_text(function, member.key);
-        reject_references_in_text(function, member.value);
+        reject_references_in_text(function, member.key, model);
+        reject_references_in_text(function, member.value, model);
       } catch (const Error& error) {
         fail_with(error.what(),
                   about_value({rules::invalid_variable_value,
@@ -42,18 +46,6 @@ inline Value checked_values(std::string_view function, const ValueView& values) 
   }
   problems.reject();
   return stored;
-}
-
-/// Clears the suspects in the result of filling. Its sources have been examined, and evaluation
-/// cannot tell their loaded text, or that of `as_is`, from a C++ string.
-inline void clear_suspects(Document& filled) {
-  if (!tape_of(filled).items().may_hold_marks_or_suspects()) return;
-  DocumentEditor(filled).rebuild([](BlockRef block, std::uint32_t, Tape& tape) {
-    const std::size_t at = tape.size();
-    tape.append(block);
-    TapeBuilder(tape).clear_suspects(tape.cursor<BlockRef>(at).items());
-    return DocumentEditor::Fate::rewritten;
-  });
 }
 
 inline void fill_in(Document& document, const ValueReader& values) {
@@ -73,13 +65,14 @@ inline void fill_in(Document& document, const ValueReader& values) {
     return Fate::rewritten;
   });
   added.add_to(document);
-  clear_suspects(document);
+  // Evaluation cannot tell loaded text, or that of `as_is`, from a C++ string.
+  DocumentEditor(document).clear_suspects();
 }
 
 }  // namespace detail
 
 TFPP_INLINE Document render_template(const Document& model, const ValueView& values) {
-  const Value stored = detail::checked_values("render_template", values);
+  const Value stored = detail::checked_values("render_template", values, model);
   Document rendered;
   detail::InputProblems problems;
   problems.attempt([&] {
@@ -89,13 +82,13 @@ TFPP_INLINE Document render_template(const Document& model, const ValueView& val
     rendered = detail::TemplateRenderer(model, inputs).render();
   });
   problems.reject();
-  detail::clear_suspects(rendered);
+  detail::DocumentEditor(rendered).clear_suspects();
   return rendered;
 }
 
 TFPP_INLINE void fill_variables(Document& document, const ValueView& values) {
   detail::DocumentAccess::check_changeable(document);
-  const Value stored = detail::checked_values("fill_variables", values);
+  const Value stored = detail::checked_values("fill_variables", values, document);
   detail::InputProblems problems;
   problems.attempt([&] { detail::fill_in(document, {detail::node_of(stored), {}}); });
   problems.reject();

@@ -3,6 +3,8 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
+#include <tfpp/impl/base/text/misspelling.hpp>
+#include <tfpp/impl/meaning/evaluate/discarded_attributes.hpp>
 #include <tfpp/impl/meaning/fill/input_problems.hpp>
 #include <tfpp/impl/meaning/fill/typed_spelling.hpp>
 #include <tfpp/impl/meaning/fill/yaml_scalars.hpp>
@@ -40,7 +42,7 @@ struct FilledVariable {
   bool is_rejected = false;
 
   [[nodiscard]] bool has_default() const {
-    return node_of(given) == node_of(declaration.get("default"));
+    return node_of(given) == node_of(declaration.argument("default"));
   }
 
   /// Throws an error about the value. A default of the wrong type is the template's fault.
@@ -106,12 +108,17 @@ class FilledVariables final : public EvaluationHooks {
     if (is_skipped(member)) return;
     problems_.attempt([&] {
       FilledVariable& variable = start(member.name, member.value);
-      retype_scalars(variable, type_for_scalars(variable));
+      if (node_of(member.value).yaml_note() == YamlNote::blank &&
+          !variable.declaration.argument("default").is_null())
+        variable.reject({"the key has no value; delete it to use the default, or write null"});
+      retype_scalars(variable, type_for_scalars(variable), /*is_declared=*/true);
       prepare(variable);
       // A collection of `any` converts its numbers to strings if it also has a string.
       if (variable.constraint.type().has_dynamic() &&
-          retype_scalars(variable, variable.value.type()))
+          retype_scalars(variable, variable.value.type(), /*is_declared=*/false))
         prepare(variable);
+      if (const ValueRef part = doubtful_yaml_in(node_of(variable.given)))
+        variable.reject({yaml_doubt(part)});
     });
   }
 
@@ -132,7 +139,7 @@ class FilledVariables final : public EvaluationHooks {
   void validate_all(FunctionRef<bool(const BlockView&)> is_postponed) {
     for (const FilledVariable* const variable : in_order_) {
       if (variable->is_rejected) continue;
-      for (const BlockView& validation : variable->declaration.blocks("validation")) {
+      for (const BlockView& validation : variable->declaration.static_blocks("validation")) {
         problems_.attempt([&] {
           const bool has_passed = passes(*variable, validation);
           if (!is_postponed(validation) && !has_passed) reject_undecided(*variable, validation);
@@ -156,7 +163,7 @@ class FilledVariables final : public EvaluationHooks {
     const EvaluatedValue verdict = convert(result.value, EvaluatedType::boolean()).value;
     if (!verdict.is_known()) return false;
     if (verdict.has_content() && verdict.as_bool()) return true;
-    const ValueReader source = validation.get("error_message");
+    const ValueReader source = validation.argument("error_message");
     const EvaluatedValue message = evaluate_value(source, *this).value;
     const bool is_shown = message.has_content() && message.kind() == EvaluatedKind::string &&
                           marks_of(message) == EvaluatedMarks::none &&
@@ -267,9 +274,8 @@ class FilledVariables final : public EvaluationHooks {
     const std::string_view name = member.name;
     if (declared_.contains(name)) return false;
     if (name == comment_property) return true;
-    if (node_of(member.key).yaml_note() != YamlNote::holds_anchors) return false;
-    // Any other key may be a misspelled variable whose value has an anchor.
-    return name.starts_with("x-") || name.starts_with('.') || name.starts_with('_') ||
+    // A key with an anchor may also be a misspelled variable.
+    return node_of(member.key).yaml_note() == YamlNote::holds_anchors &&
            similar_variable(name).empty();
   }
 
@@ -278,33 +284,29 @@ class FilledVariables final : public EvaluationHooks {
     FilledVariable& variable = filled_[name];
     variable = {.declaration = block, .given = value, .is_rejected = true};
     in_order_.push_back(&variable);
-    if (const ValueReader type = block.get("type"); type.exists())
+    if (const ValueReader type = block.argument("type"); type.exists())
       variable.constraint = TypeConstraint(type.as_type());
     return variable;
   }
 
-  /// Returns the type that says where a variable takes strings or bools. Without a declared type, a
-  /// default such as `true` or `"1.29"` says so, unless the number has that text anyway.
+  /// Returns the type that says where a variable takes strings, numbers or bools. Without a
+  /// declared type, a default such as `true` or `"1.29"` says so, unless the number has that text
+  /// anyway.
   static EvaluatedType type_for_scalars(const FilledVariable& variable) {
-    if (!variable.declaration.get("type").exists() &&
-        node_of(variable.declaration.get("default")) &&
-        node_of(variable.declaration.get("default")).tag() == Tag::boolean)
-      return EvaluatedType::boolean();
-    const bool has_string_default = variable.declaration.get("default").is_string();
-    const std::string_view spelling = node_of(variable.given).yaml_spelling();
-    if (variable.declaration.get("type").exists() || !has_string_default ||
-        node_of(variable.given).yaml_note() != YamlNote::may_be_string)
-      return variable.constraint.type();
-    EvaluationHooks nothing;
-    const EvaluatedValue text =
-        convert(evaluate_value(variable.given, nothing).value, EvaluatedType::string()).value;
-    if (text.has_content() && text.as_string() == spelling) return variable.constraint.type();
-    return EvaluatedType::string();
+    if (variable.declaration.argument("type").exists()) return variable.constraint.type();
+    const ValueKind fallback = variable.declaration.argument("default").kind();
+    if (fallback == ValueKind::boolean) return EvaluatedType::boolean();
+    if (fallback == ValueKind::number) return EvaluatedType::number();
+    const bool is_respelled =
+        fallback == ValueKind::text && node_of(variable.given).yaml_place() != 0;
+    return is_respelled ? EvaluatedType::string() : variable.constraint.type();
   }
 
   /// Returns whether the value has changed.
-  static bool retype_scalars(FilledVariable& variable, const EvaluatedType& type) {
-    std::optional<Value> restored = YamlScalars::restored(node_of(variable.given), type);
+  static bool retype_scalars(FilledVariable& variable, const EvaluatedType& type,
+                             bool is_declared) {
+    std::optional<Value> restored =
+        YamlScalars::restored(node_of(variable.given), type, is_declared);
     if (!restored) return false;
     variable.retyped = std::move(restored);
     variable.given = ValueReader(node_of(*variable.retyped), place_of(variable.given));
@@ -342,6 +344,8 @@ class FilledVariables final : public EvaluationHooks {
           variable.constraint.convert(with_marks(evaluated.value, EvaluatedMarks::sensitive));
       variable.reject(hidden.problem.value_or(ConversionProblem{"the value has the wrong type"}));
     }
+    if (!variable.has_default())
+      reject_misspelled(variable, evaluated.value, variable.constraint.type(), {});
     if (!result.value.is_known() && node_of(value).is_compound() &&
         !may_refer_to_anything(node_of(value)))
       variable.reject(
@@ -349,24 +353,45 @@ class FilledVariables final : public EvaluationHooks {
     return result.value;
   }
 
+  /// The conversion would silently discard a misspelled attribute, and use the default of the right
+  /// one.
+  void reject_misspelled(const FilledVariable& variable, const EvaluatedValue& value,
+                         const EvaluatedType& type, const std::string& path) const {
+    if (!has_parts_of(value, type)) return;
+    for (std::size_t i = 0; i < value.size(); ++i) {
+      const std::string step =
+          type.is_sequence() ? joined({"[", std::to_string(i), "]"}) : "." + value.key(i);
+      if (const EvaluatedType* const part = type_of_part(value, type, i)) {
+        reject_misspelled(variable, value.elements()[i], *part, path + step);
+        continue;
+      }
+      const std::string meant = similar_unset_attribute(value.key(i), value, type);
+      if (meant.empty() || !misspells_key(value.key(i), meant)) continue;
+      const bool is_secret = secrets()->messages().are_in_keys(node_of(variable.given));
+      variable.reject(
+          ConversionProblem{joined({"there is no such attribute; did you mean \"", meant, "\"?"}),
+                            is_secret ? "" : path + step});
+    }
+  }
+
   void prepare(FilledVariable& variable) const {
     const BlockView& block = variable.declaration;
     for (const std::string_view mark : {"sensitive", "ephemeral"}) {
-      if (block.get(mark).value_or(false) && has_literal(node_of(variable.given)))
+      if (block.argument(mark).value_or(false) && has_literal(node_of(variable.given)))
         variable.reject({"it is ", mark,
                          ", and a literal would be written to the file; pass a reference, or leave "
                          "the variable unfilled"});
     }
-    variable.is_sensitive = block.get("sensitive").value_or(false);
+    variable.is_sensitive = block.argument("sensitive").value_or(false);
     variable.value = converted(variable, variable.given);
     if (may_refer_to_anything(node_of(variable.given)))
       variable.uses = references(variable.given.as_expr());
-    if (!block.get("nullable").value_or(true)) replace_null(variable);
+    if (!block.argument("nullable").value_or(true)) replace_null(variable);
     variable.is_rejected = false;
   }
 
   void replace_null(FilledVariable& variable) const {
-    if (const ValueReader value = variable.declaration.get("default"); value.exists())
+    if (const ValueReader value = variable.declaration.argument("default"); value.exists())
       variable.fallback = converted({variable.declaration, value, variable.constraint}, value);
     if (!variable.value.is_null()) return;
     if (!variable.fallback)

@@ -33,11 +33,6 @@ class ReferenceEdits {
     edits_.push_back(std::move(edit));
   }
 
-  /// Like `replace`, but inserts `source` as it is.
-  void replace_source(std::size_t begin, std::size_t end, std::string source) {
-    edits_.push_back({begin, end, std::move(source)});
-  }
-
   [[nodiscard]] std::string source() const { return edited(nullptr); }
 
   [[nodiscard]] Value result() const {

@@ -18,8 +18,11 @@ namespace tfpp::detail {
 class YamlScalars {
  public:
   /// Returns nothing if `value` needs no change. Takes linear time.
-  static std::optional<Value> restored(ValueRef value, const EvaluatedType& type) {
+  /// @param is_declared false if `type` comes from `value`, and so cannot confirm a number
+  static std::optional<Value> restored(ValueRef value, const EvaluatedType& type,
+                                       bool is_declared) {
     YamlScalars copy;
+    copy.is_declared_ = is_declared;
     copy.append(value, type);
     if (!copy.is_changed_) return std::nullopt;
     return Value(Stored{copy.tape_.cursor<ValueRef>()});
@@ -27,16 +30,20 @@ class YamlScalars {
 
  private:
   static EvaluatedType element_type(const EvaluatedType& type, std::size_t index) {
+    if (type.is(EvaluatedKind::number)) return type;
     if (type.is_collection()) return type.element();
     return index < type.elements().size() ? type.elements()[index] : EvaluatedType();
   }
 
   static EvaluatedType member_type(const EvaluatedType& type, std::string_view name) {
     if (type.is_collection()) return type.element();
-    if (!type.is(EvaluatedKind::object)) return {};
+    if (!type.is(EvaluatedKind::object))
+      return type.is(EvaluatedKind::number) ? type : EvaluatedType();
     // The names in a type are normalized.
     const std::size_t index = type.find(EvaluatedValue::string(name).as_string());
-    return index < type.attributes().size() ? type.attributes()[index].type : EvaluatedType();
+    // The conversion discards any other member, so the spelling of its numbers does not matter.
+    return index < type.attributes().size() ? type.attributes()[index].type
+                                            : EvaluatedType::number();
   }
 
   void append(ValueRef value, const EvaluatedType& type) {
@@ -44,6 +51,10 @@ class YamlScalars {
     if (type.is(EvaluatedKind::string) && value.yaml_note() == YamlNote::may_be_string) {
       is_changed_ = true;
       return builder.text(value.yaml_spelling());
+    }
+    if (is_declared_ && type.is(EvaluatedKind::number) && value.yaml_place() != 0) {
+      is_changed_ = true;
+      return tape_.append(node_of(Value(number(value.text()))));
     }
     const bool may_be_true = value.yaml_note() == YamlNote::may_be_true;
     if (type.is(EvaluatedKind::boolean) &&
@@ -63,6 +74,7 @@ class YamlScalars {
   }
 
   Tape tape_{};
+  bool is_declared_ = false;
   bool is_changed_ = false;
 };
 

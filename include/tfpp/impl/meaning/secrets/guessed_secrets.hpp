@@ -124,16 +124,17 @@ inline bool is_text_among(const ValueReader& value, std::string_view words) {
 /// spaces between them.
 inline std::string usually_sensitive_names(const BlockView& block) {
   std::string names;
-  const ValueReader type = block.get("type");
+  const ValueReader type = block.argument("type");
   // A computed type may be `SecureString` too.
   const bool may_be_secure =
       block.label(0) == "aws_ssm_parameter" && !is_text_among(type, "String StringList");
   if (may_be_secure || is_text_among(type, "SecureString")) names = "value value_wo ";
   if (!has_provider_type(block) && block.row() != grammar::provider_block) return names;
-  if (spells_secret_kind(block.get("manifest")) || spells_secret_kind(block.get("yaml_body")))
+  if (spells_secret_kind(block.argument("manifest")) ||
+      spells_secret_kind(block.argument("yaml_body")))
     names += "manifest yaml_body ";
   for (const std::string_view flag : {"masked", "secret", "secured", "sensitive"})
-    if (block.get(flag).try_as<bool>() == true) names += "value ";
+    if (block.argument(flag).try_as<bool>() == true) names += "value ";
   for (const SensitiveNames& entry : usually_sensitive)
     if (block.label(0).starts_with(entry.prefix)) (names += entry.names) += ' ';
   return names;

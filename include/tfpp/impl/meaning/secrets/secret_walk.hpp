@@ -110,7 +110,7 @@ class SecretWalk {
       if (block.row() == grammar::module_block && sources.is_secret_input) {
         for (const ArgumentView& input : block.arguments()) {
           if (grammar::find_argument(block.row(), input.name) == nullptr &&
-              sources.is_secret_input(text_of(block.get("source")), input.name))
+              sources.is_secret_input(text_of(block.argument("source")), input.name))
             sensitive_.insert(node_of(input.value));
         }
       }
@@ -290,8 +290,8 @@ class SecretWalk {
       if (block.label(0).contains("sensitive")) graph_.mark(expressions_.files());
     }
     define(block.address(),
-           expressions_.wrap(block.get("for_each").exists() ? Role::member : Role::element, self,
-                             {SecretGraph::any_key}));
+           expressions_.wrap(block.argument("for_each").exists() ? Role::member : Role::element,
+                             self, {SecretGraph::any_key}));
   }
 
   /// Adds a variable or an output.
@@ -307,12 +307,12 @@ class SecretWalk {
              flag.try_as<std::string>() != "false";
     };
     const bool is_flagged =
-        may_be_true(block.get("sensitive")) || may_be_true(block.get("ephemeral"));
+        may_be_true(block.argument("sensitive")) || may_be_true(block.argument("ephemeral"));
     if (is_flagged || names_credential(block.label(0))) expressions_.mark(name, context_);
-    if (is_flagged && block.get("default").exists())
-      add_candidate(node_of(block.get("default")), name);
+    if (is_flagged && block.argument("default").exists())
+      add_candidate(node_of(block.argument("default")), name);
     // A type may have defaults too, as in `object({ pin = optional(string, "1234") })`.
-    if (const ValueReader type = block.get("type");
+    if (const ValueReader type = block.argument("type");
         type.exists() && (node_of(type).is_text() || node_of(type).is_expression())) {
       const Part defaults = add_parsed(node_of(type), parse_expression(node_of(type).text()));
       graph_.link(name, Role::operand, defaults);
@@ -334,15 +334,16 @@ class SecretWalk {
                 std::optional<Part> declared = std::nullopt) {
     const Part part = graph_.add();
     around_.values.push_back(declared.value_or(part));
-    const bool repeats =
-        body.get("for_each").exists() && grammar::find_argument(body.row(), "for_each") != nullptr;
-    if (repeats) bind(iterator, body.get("for_each"));
+    const bool repeats = body.argument("for_each").exists() &&
+                         grammar::find_argument(body.row(), "for_each") != nullptr;
+    if (repeats) bind(iterator, body.argument("for_each"));
     const bool is_call = body.row() == grammar::module_block;
     // Terraform rejects the source "..", but its author meant "../", so hide those inputs too.
     const bool is_local_call =
-        is_call && is_local_source(joined({text_of(body.get("source")), "/"}));
+        is_call && is_local_source(joined({text_of(body.argument("source")), "/"}));
     const SecretExpressions::Holder holder{
-        body.type(), is_credential_pair([&](std::string_view label) { return body.get(label); })};
+        body.type(),
+        is_credential_pair([&](std::string_view label) { return body.argument(label); })};
     for (const ArgumentView& argument : body.arguments()) {
       if (repeats && argument.name == "for_each") continue;
       const bool is_input = is_call ? grammar::find_argument(body.row(), argument.name) == nullptr

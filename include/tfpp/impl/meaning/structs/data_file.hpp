@@ -26,8 +26,6 @@ class DataFile {
   /// @throws Error if its meaning is ambiguous.
   [[nodiscard]] virtual std::optional<Value> reread(const ValueReader& scalar,
                                                     ScalarKind wanted) const = 0;
-  /// Returns whether `node` is a null that nobody wrote, as in `tags:`.
-  [[nodiscard]] virtual bool is_blank(ValueRef node) const = 0;
   /// Returns the value in `object` for the member `name` of a struct, or a null cursor. Its key may
   /// have hyphens for underscores. Reports an object that has two such keys.
   [[nodiscard]] virtual ValueRef member(ValueRef object, std::string_view name) = 0;

@@ -5,6 +5,8 @@
 #include <tfpp/impl/meaning/structs/shapes.hpp>
 #include <tfpp/impl/meaning/structs/struct_reader.hpp>
 
+#include <boost/mp11/algorithm.hpp>
+
 #include <charconv>
 #include <concepts>
 #include <cstddef>
@@ -24,16 +26,9 @@ template <class T>
 // NOLINTNEXTLINE(modernize-type-traits): only this form may fail to compile.
 concept FixedList = Range<T> && requires { std::tuple_size<T>::value; };
 
-/// A program's `read_value` accepts this, but that of structs.hpp does not.
-struct LikeReader {
-  operator const ValueReader&() const;  // NOLINT(google-explicit-constructor)
-};
-
 /// A type that has a `read_value` of its own, or needs one because it has its own `tag_invoke`.
 template <class T>
-concept ReadByProgram = !is_std_optional<T> && (own_json::Reads<T> || requires(LikeReader value) {
-  read_value(value, std::type_identity<T>());
-});
+concept ReadByProgram = !is_std_optional<T> && (own_json::Reads<T> || has_own_reader<T>());
 
 /// Returns whether reading a `T` takes more than `ValueReader::as` can do on its own.
 template <class T>
@@ -60,12 +55,34 @@ void read_member(StructReader& reader, const ValueReader& value, void* member) {
   *static_cast<M*>(member) = read_as<M>(reader, value);
 }
 
+/// Lets C++ initialize the members of `object` anew, except for the `Kept` ones at its start.
+template <class T, class Types, std::size_t... Kept>
+void initialize_after(T& object, [[maybe_unused]] const void* const* members,
+                      std::index_sequence<Kept...> /*kept*/) {
+  TFPP_SAVE_WARNINGS
+  TFPP_IGNORE_WARNING("-Wmissing-field-initializers")
+  object = T{std::move(
+      *static_cast<boost::mp11::mp_at_c<Types, Kept>*>(const_cast<void*>(members[Kept])))...};
+  TFPP_RESTORE_WARNINGS
+}
+
 template <class T, class... M>
 T read_struct(StructReader& reader, const ValueReader& object,
-              boost::mp11::mp_list<M...> /*types*/) {
+              [[maybe_unused]] boost::mp11::mp_list<M...> types) {
   static constexpr StructReader::ReadMember readers[] = {read_member<M>..., nullptr};
   T out{};
-  reader.read_struct(object, MembersOf<T>(out).for_reading(), readers);
+  MembersOf<T> table(out);
+  const InitialMembers members = table.for_reading();
+  reader.read_struct(object, members, readers, [&]([[maybe_unused]] std::size_t first) {
+    // A described struct may list its members in any order.
+    if constexpr (!boost::describe::has_describe_members<T>::value &&
+                  std::is_move_assignable_v<T> && !std::is_trivially_default_constructible_v<T>) {
+      boost::mp11::mp_with_index<sizeof...(M)>(first, [&](auto count) {
+        initialize_after<T, decltype(types)>(out, members.addresses,
+                                             std::make_index_sequence<count>());
+      });
+    }
+  });
   return out;
 }
 
@@ -164,6 +181,8 @@ struct DataTarget {
   using File = OpenData;
   /// An `Object` takes the place of a struct for the values of a template.
   static constexpr bool is_struct = PlainStruct<T> || std::same_as<T, Object>;
+  /// A struct may have a member with the name of a key such as `x-base`.
+  static constexpr bool keeps_anchor_keys = PlainStruct<T>;
 
   /// Returns the names that the header of a table is compared with.
   TFPP_HIDDEN static const MemberNames* columns() {

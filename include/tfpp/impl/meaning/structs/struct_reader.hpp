@@ -48,8 +48,9 @@ class StructReader {
   /// Lets `read` call a function of the program, perhaps several times.
   void read_own(const ValueReader& value, FunctionRef<void(const ValueReader&)> read) const;
   /// Reads into the object whose `members` these are.
+  /// @param initialize computes the defaults anew, from the member with this index on
   void read_struct(const ValueReader& object, const InitialMembers& members,
-                   const ReadMember* readers);
+                   const ReadMember* readers, FunctionRef<void(std::size_t)> initialize);
   void read_list(const ValueReader& list, std::size_t size,
                  FunctionRef<void(const ValueReader&, std::size_t)> add);
   /// @param add takes a key and a value, and returns false if the map has that key already

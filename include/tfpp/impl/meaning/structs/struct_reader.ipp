@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/tape/yaml_doubts.hpp>
 #include <tfpp/impl/meaning/structs/data_file.hpp>
 #include <tfpp/impl/meaning/structs/struct_reader.hpp>
 
@@ -164,21 +165,31 @@ void StructReader::within(Step step, const ValueReader& value, FunctionRef<void(
 }
 
 TFPP_INLINE void StructReader::read_struct(const ValueReader& object, const InitialMembers& members,
-                                           const ReadMember* readers) {
-  if (file_ != nullptr && file_->is_blank(node_of(object)))
+                                           const ReadMember* readers,
+                                           FunctionRef<void(std::size_t)> initialize) {
+  if (file_ != nullptr && node_of(object).yaml_note() == YamlNote::blank)
     fail_at({"the key has no value; write {} to use the defaults"});
   require(ValueKind::object, object);
   if (file_ != nullptr) file_->check_keys(node_of(object), members.names);
+  // A member keeps its default even if the values of the others make that blank.
+  for (std::size_t i = 0; i < members.names.size; ++i)
+    members.defaults[i].has_initial_value = members.has_default(i);
+  bool are_defaults_stale = false;
   for (std::size_t i = 0; i < members.names.size; ++i) {
     const std::string_view name = members.names.first[i];
     const ValueReader value =
         file_ == nullptr ? object[name]
                          : ValueReader(file_->member(node_of(object), name), place_of(object));
+    // A default may depend on the members before it.
+    if (value.is_null() && std::exchange(are_defaults_stale, false)) initialize(i);
+    const MemberDefault& facts = members.defaults[i];
     // Terraform too replaces null with the default.
     if (value.is_null() &&
-        (members.defaults[i].is_std_optional ? !value.exists() : members.has_default(i)))
+        (facts.is_std_optional ? !value.exists()
+                               : facts.has_initial_value || members.has_default(i)))
       continue;
     if (value.exists()) {
+      are_defaults_stale = true;
       const std::string_view outer = std::exchange(member_, name);
       within(name, value,
              [&] { readers[i](*this, value, const_cast<void*>(members.addresses[i])); });
@@ -227,6 +238,8 @@ TFPP_INLINE void StructReader::read_map(
   const Entry outer = entry_;
   for_each_object_member(object, [&](const ObjectMember& member) {
     entry_ = {node_of(object), node_of(member.key), node_of(member.value)};
+    if (file_ != nullptr && is_shared_default(node_of(member.key)))
+      return file_->report(node_of(member.key), yaml_doubt(node_of(member.key)), {});
     within(member.name, member.value, [&] {
       if (!add(member.key, member.value) && file_ != nullptr)
         fail_at({"an earlier key is the same number; keep only one"});
@@ -236,7 +249,7 @@ TFPP_INLINE void StructReader::read_map(
 }
 
 TFPP_INLINE void StructReader::check_left_out(const ValueReader& value) const {
-  if (file_ != nullptr && file_->is_blank(node_of(value)))
+  if (file_ != nullptr && node_of(value).yaml_note() == YamlNote::blank)
     fail_at({"the key has no value; write {} to use the defaults, or null to leave it out"});
   if (value.is_null()) report_misspelled_entry(value);
 }

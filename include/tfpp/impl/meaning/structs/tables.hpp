@@ -52,7 +52,7 @@ struct StructMembers {
   const void* const* addresses = nullptr;
 };
 
-/// Writes the members that are not absent.
+/// Omits the members that are absent, unless they have an initial value. Those are null.
 /// @param is_set_initially says for an index whether the member has a value in a new object
 void emit_struct(ValueSink& sink, const StructMembers& members,
                  bool (*is_set_initially)(std::size_t));
@@ -69,6 +69,8 @@ struct MemberDefault {
   bool is_listed = false;
   /// Whether `required_members` names it.
   bool is_required = false;
+  /// The result of `has_default` before any member was read.
+  bool has_initial_value = false;
 };
 
 /// The members of a new object, which have their initial values.

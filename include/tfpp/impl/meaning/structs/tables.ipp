@@ -76,7 +76,11 @@ TFPP_INLINE void emit_struct(ValueSink& sink, const StructMembers& members,
   sink.begin_object();
   for (std::size_t i = 0; i < members.names.size; ++i) {
     const ValueView value = members.views[i](members.addresses[i]);
-    if (value.is_absent() && !(Access::restores_defaults(sink) && is_set_initially(i))) continue;
+    if (value.is_absent() && !is_set_initially(i)) continue;
+    if (value.is_absent() && Access::restores_defaults(sink))
+      fail({"the optional member ", members.names.first[i],
+            " is empty, but inside an object Terraform would give it its default; give it a value, "
+            "or remove its initial value from the struct"});
     sink.key(members.names.first[i]);
     emit_view(sink, value);
   }

@@ -19,8 +19,8 @@ namespace tfpp {
 namespace detail {
 
 inline std::string configuration_name(const BlockView& provider) {
-  return joined({provider.label(0), provider.get("alias").exists() ? "." : "",
-                 text_in(provider.get("alias"))});
+  return joined({provider.label(0), provider.argument("alias").exists() ? "." : "",
+                 text_in(provider.argument("alias"))});
 }
 
 /// Adds the mocks in a block of a test or mock file. Returns false if it is of another type.
@@ -29,7 +29,7 @@ inline bool read_mocks(std::vector<Mock>& out, TestSettings& settings, const Blo
                        Mock mock = {.origin = Mock::Origin::file}) {
   using namespace grammar;
   const std::string_view type = block.type();
-  if (const ValueReader during = block.get("override_during"); during.exists()) {
+  if (const ValueReader during = block.argument("override_during"); during.exists()) {
     mock.applies_to_plan = text_in(during) != "apply";
     mock.is_timed = true;
   }
@@ -37,16 +37,16 @@ inline bool read_mocks(std::vector<Mock>& out, TestSettings& settings, const Blo
     mock.origin = Mock::Origin::provider;
     mock.provider = configuration_name(block);
     settings.configurations.push_back({mock.provider, true});
-    if (block.get("source").exists()) settings.unread_sources.push_back(mock.provider);
+    if (block.argument("source").exists()) settings.unread_sources.push_back(mock.provider);
   } else if (type == run_block.name) {
     mock.origin = Mock::Origin::run;
-    settings.only_plans = text_in(block.get("command")) == "plan";
-    for (const ObjectMember& passed : if_literal(block.get("providers")).members())
+    settings.only_plans = text_in(block.argument("command")) == "plan";
+    for (const ObjectMember& passed : if_literal(block.argument("providers")).members())
       settings.providers.push_back({std::string(passed.name), text_in(passed.value)});
-    if (const ValueReader source = block.block(run_module_block.name).get("source");
+    if (const ValueReader source = block.static_block(run_module_block.name).argument("source");
         source.exists())
       settings.choices.push_back({"source", text_in(source)});
-    if (block.block(plan_options_block.name).get("target").exists())
+    if (block.static_block(plan_options_block.name).argument("target").exists())
       settings.choices.push_back({"target"});
   } else if (type == "variables") {
     for (const ArgumentView& one : block.arguments())
@@ -69,9 +69,9 @@ inline bool read_mocks(std::vector<Mock>& out, TestSettings& settings, const Blo
   const bool is_default = type == mock_resource_block.name || type == mock_data_block.name;
   if (is_default) mock.origin = Mock::Origin::defaults;
   mock.pattern = AddressPattern::literally(
-      without_wildcard_keys(is_default ? block.label(0) : text_in(block.get("target"))));
+      without_wildcard_keys(is_default ? block.label(0) : text_in(block.argument("target"))));
   const std::string_view name = mock.kind == Mock::Kind::module ? "outputs" : "values";
-  const ValueReader values = block.get(is_default ? "defaults" : name);
+  const ValueReader values = block.argument(is_default ? "defaults" : name);
   mock.values = values.is_null() ? Value(Object()) : values.to_value();
   mock.where = block.where();
   mock.is_from_loaded_block = !node_of(block).is_built();
@@ -134,9 +134,9 @@ TFPP_INLINE void Mocks::add_file(const Document& file) {
       settings_.configurations.push_back({detail::configuration_name(block), false});
     if (block.type() == grammar::variable_block.name) {
       Object declared;
-      if (const ValueReader type = block.get("type"); type.exists())
+      if (const ValueReader type = block.argument("type"); type.exists())
         declared.set("type", detail::text_in(type));
-      if (const ValueReader value = block.get("default"); value.exists())
+      if (const ValueReader value = block.argument("default"); value.exists())
         declared.set("default", value.to_value());
       settings_.declarations.push_back({std::string(block.label(0)), declared});
     }

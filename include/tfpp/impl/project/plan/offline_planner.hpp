@@ -115,7 +115,8 @@ class OfflinePlanner {
     if (!block.list.has_any()) {
       plan_.inputs.mocks.excuse(block.site().address());
     } else if (!plan_.inputs.mocks.empty() &&
-               (block.block.get("count").exists() || block.block.get("for_each").exists()) &&
+               (block.block.argument("count").exists() ||
+                block.block.argument("for_each").exists()) &&
                !block.is_call()) {
       plan_.inputs.mocks.note_instances(block.site().address());
     }
@@ -174,7 +175,7 @@ class OfflinePlanner {
                        Cause::unread_module);
     }
     const std::string& reason =
-        plan_.folders().locate(caller, block.block, text_in(block.block.get("source"))).reason;
+        plan_.folders().locate(caller, block.block, text_in(block.block.argument("source"))).reason;
     if (reason.empty()) {
       return leave_out(block,
                        "Its source is not a module that loads without errors. Correct it, or use "
@@ -201,8 +202,8 @@ class OfflinePlanner {
                   " has no provider block. Call it from a root, or mock that provider."}),
           block.site(), part_of(reference));
     };
-    if (!block.is_call()) require(block.block.get("provider"));
-    for (const ObjectMember& passed : if_literal(block.block.get("providers")).members())
+    if (!block.is_call()) require(block.block.argument("provider"));
+    for (const ObjectMember& passed : if_literal(block.block.argument("providers")).members())
       if (block.is_call()) require(passed.value);
   }
 
@@ -262,12 +263,12 @@ class OfflinePlanner {
   void warn_of_missing_schema(const BlockInstances& block) {
     const std::string_view type = block.block.label(0);
     if (block.schema || !plan_.findings.is_new(type)) return;
-    plan_.findings.warn(
-        "Unknown resource type",
-        joined({"There is no schema for ", type, block.block.get("provider").exists() ? " in " : "",
-                text_in(block.block.get("provider")),
-                ", so only the arguments that the configuration sets are known."}),
-        block.site(), {});
+    plan_.findings.warn("Unknown resource type",
+                        joined({"There is no schema for ", type,
+                                block.block.argument("provider").exists() ? " in " : "",
+                                text_in(block.block.argument("provider")),
+                                ", so only the arguments that the configuration sets are known."}),
+                        block.site(), {});
   }
 
   bool is_used_provider(const ModuleInstance& module, const BlockView& block) {

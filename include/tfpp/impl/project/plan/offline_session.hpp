@@ -52,7 +52,7 @@ class OfflineSession {
            DocumentAccess::header(files_.emplace_back(file.partial())).arguments())
         inputs_.variables[value.name] = value.value;
     }
-    for (const ObjectMember& variable : variables_.members())
+    for (const ObjectMember& variable : if_literal(variables_).members())
       inputs_.variables[variable.name] = variable.value;
   }
 
@@ -171,7 +171,7 @@ class OfflineSession {
       SimilarNames similar(given.first);
       for (const std::string& name : declared_) similar.consider(name);
       // Terraform only warns about a file, which several roots may share.
-      const bool is_in_file = !variables_[given.first].exists();
+      const bool is_in_file = !if_literal(variables_)[given.first].exists();
       Diagnostic problem = to_diagnostic(
           {rules::undeclared_variable_value,
            joined({is_in_file ? "A variable file sets " : "OfflineOptions::variables sets ",

@@ -51,12 +51,12 @@ class PendingChanges {
   explicit PendingChanges(PlanContext& plan) : plan_(plan) {}
 
   bool search(BlockInstances& start) {
-    follow(start.module, start.block.get("depends_on"),
+    follow(start.module, start.block.argument("depends_on"),
            start.is_call() ? Reach::all : Reach::listed);
     // A direct reference counts as if `depends_on` listed it. With a condition, an indirect one
     // does too.
     const bool has_condition =
-        !start.block.block(grammar::data_lifecycle_block.name).blocks().empty();
+        !start.block.static_block(grammar::data_lifecycle_block.name).blocks().empty();
     if (start.is_data())
       follow(start.module, start.block, has_condition ? Reach::all : Reach::resources);
     while (!pending_.empty() && !is_found_ && plan_.spend(16, start.site())) {
@@ -78,7 +78,7 @@ class PendingChanges {
   void add_calls_around(const ModuleInstance& module) {
     for (BlockInstances* call = module.call; call != nullptr; call = call->module.call) {
       for (const std::string_view name : {"count", "for_each", "depends_on"})
-        if (const ValueReader value = call->block.get(name); value.exists())
+        if (const ValueReader value = call->block.argument(name); value.exists())
           add({&call->module, {}, value});
     }
   }

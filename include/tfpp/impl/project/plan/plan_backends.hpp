@@ -22,7 +22,7 @@ class PlanBackends {
   void check_root() {
     for (const BlockView& block :
          plan_.root_module.merged().blocks(grammar::terraform_block.name)) {
-      const BlockView backend = block.block(grammar::backend_block.name);
+      const BlockView backend = block.static_block(grammar::backend_block.name);
       if (!backend) continue;
       const Site site = plan_.root().site(block);
       for_each_setting(backend,

@@ -33,7 +33,7 @@ class PlanConditions {
 
   /// Checks an instance of a resource or a data source.
   void check(BlockInstances& block, std::size_t index) {
-    const BlockView lifecycle = block.block.block(grammar::resource_lifecycle_block.name);
+    const BlockView lifecycle = block.block.static_block(grammar::resource_lifecycle_block.name);
     if (!lifecycle) return;
     PlanScope scope(plan_, block.site(index));
     check_all(scope, lifecycle);
@@ -48,7 +48,7 @@ class PlanConditions {
     std::optional<Status> worst;
     std::vector<std::string> messages;
     for_each_block_in(owner, [&](const BlockView& nested) {
-      if (nested.get("condition").exists() && nested.row() != grammar::scoped_data_block)
+      if (nested.argument("condition").exists() && nested.row() != grammar::scoped_data_block)
         worst = (std::max)(worst.value_or(Status::pass), check_one(scope, nested, messages));
     });
     if (!worst || !scope.spend(steps_per_result)) return;
@@ -59,17 +59,17 @@ class PlanConditions {
 
   Status check_one(PlanScope& scope, const BlockView& block, std::vector<std::string>& messages) {
     const bool is_validation = block.row() == grammar::validation_block;
-    const ValueReader source = block.get("condition");
+    const ValueReader source = block.argument("condition");
     const Traced condition = scope.evaluate(source);
     // Terraform reports the errors in the message even if the condition holds.
-    const EvaluatedValue text = scope.evaluate(block.get("error_message")).value;
+    const EvaluatedValue text = scope.evaluate(block.argument("error_message")).value;
     if (std::optional<Finding> problem = is_validation ? check_validation_condition(condition.value)
                                                        : check_condition(condition.value)) {
       scope.report(std::move(*problem), source, condition.value);
       return Status::error;
     }
     if (std::optional<Finding> problem = is_validation ? std::nullopt : check_error_message(text)) {
-      scope.report(std::move(*problem), block.get("error_message"), text);
+      scope.report(std::move(*problem), block.argument("error_message"), text);
       return Status::error;
     }
     const EvaluatedValue holds = convert(condition.value, EvaluatedType::boolean()).value;
@@ -96,7 +96,7 @@ class PlanConditions {
       plan_.findings.warn("Condition is not checked",
                           joined({"The ", block.type(), " block of ", scope.site().address(),
                                   " is not checked: ", causes.notes.front()->text, "."}),
-                          scope.site(), part_of(block.get("condition")));
+                          scope.site(), part_of(block.argument("condition")));
     }
     return Status::unknown;
   }

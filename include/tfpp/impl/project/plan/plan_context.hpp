@@ -29,7 +29,7 @@ class PlanContext : public RootFolders, public InstanceTree {
         files(root_module.files()) {
     if (inputs.ignores_imports) return;
     for (const BlockView& block : root().facts.written(grammar::import_block)) {
-      if (const auto to = InstanceAddress::parse(text_in(block.get("to"))))
+      if (const auto to = InstanceAddress::parse(text_in(block.argument("to"))))
         imports[to->without_keys().text()].blocks.push_back(block);
     }
   }
@@ -48,7 +48,7 @@ class PlanContext : public RootFolders, public InstanceTree {
             .first->second;
     EvaluatedType& type = known->second = tree.output(tree.root(), block).value.type();
     // A loop has its shape whatever it runs over.
-    with_syntax_of(block.get("value"), false, [&](const SyntaxTree& syntax) {
+    with_syntax_of(block.argument("value"), false, [&](const SyntaxTree& syntax) {
       if (!type.is_dynamic()) return;
       if (syntax.root().kind() == SyntaxKind::for_tuple) type = EvaluatedType::list({});
       if (syntax.root().kind() == SyntaxKind::for_object) type = EvaluatedType::map({});
@@ -65,7 +65,7 @@ class PlanContext : public RootFolders, public InstanceTree {
         forwards_ == InstanceTree::deepest_call)
       return {};
     const BlockView call = module.find(grammar::module_block.name, {steps[1]});
-    if (!call || call.get("count").exists() || call.get("for_each").exists()) return {};
+    if (!call || call.argument("count").exists() || call.argument("for_each").exists()) return {};
     const CheckedModule* const called = folders().child_of(module, call);
     const BlockView output =
         called == nullptr ? BlockView() : called->find(grammar::output_block.name, {steps[2]});

@@ -43,13 +43,13 @@ class PlanImports {
           plan.findings.warn("Import into a mocked module",
                              text::printable(text + " is in a module that is mocked, so it is not "
                                                     "planned. terraform test refuses that."),
-                             plan.root().site(block), part_of(block.get("to")));
+                             plan.root().site(block), part_of(block.argument("to")));
         }
         if (unplanned.has_around(address)) continue;
         plan.findings.add(
             {rules::import_target, text::printable("The configuration has no instance " + text +
                                                    ". Declare it, or remove the import block.")},
-            plan.root().site(block), part_of(block.get("to")));
+            plan.root().site(block), part_of(block.argument("to")));
       }
     }
   }
@@ -80,20 +80,20 @@ class PlanImports {
 
   void check_identity() {
     const BlockView& block = scope_.site().block;
-    needed(block.get("identity"), rules::import_identity);
-    const EvaluatedValue id = needed(block.get("id"), rules::invalid_import_id);
+    needed(block.argument("identity"), rules::import_identity);
+    const EvaluatedValue id = needed(block.argument("id"), rules::invalid_import_id);
     if (auto problem = check_import_id(id, scope_.plan().root_module.is_for_opentofu()))
-      scope_.report(*std::move(problem), block.get("id"), id);
+      scope_.report(*std::move(problem), block.argument("id"), id);
     if (scope_.plan().root_module.is_for_opentofu() &&
         has_mark(marks_of(id), EvaluatedMarks::sensitive))
       scope_.report({rules::invalid_import_id, "id is sensitive; wrap it in nonsensitive."},
-                    block.get("id"), id);
+                    block.argument("id"), id);
   }
 
   PlanImports(PlanContext& plan, PlannedImports& imports, const BlockView& block)
       : imports_(imports),
-        for_each_(block.get("for_each")),
-        to_(plan.expression(block.get("to"), TextRole::native)),
+        for_each_(block.argument("for_each")),
+        to_(plan.expression(block.argument("to"), TextRole::native)),
         scope_(plan, plan.root().site(block)) {}
 
   void run() {
@@ -129,7 +129,7 @@ class PlanImports {
       scope_.report({rules::import_target,
                      text::printable("Duplicate import configuration for \"" + entry->first + '"'),
                      "OpenTofu imports each instance only once. Give each object its own key."},
-                    scope_.site().block.get("to"));
+                    scope_.site().block.argument("to"));
     }
     entry->second = origin;
     imports_.unmatched.emplace(entry->first, scope_.site().block);

@@ -135,7 +135,7 @@ class PlanMocks {
       root_names_.insert(root_provider(root, block, {}));
     });
     for (const BlockView& call : root.merged().blocks(grammar::module_block.name))
-      for (const ObjectMember& passed : if_literal(call.get("providers")).members())
+      for (const ObjectMember& passed : if_literal(call.argument("providers")).members())
         root_names_.emplace(text_in(passed.value));
     root_providers_.emplace(root);
     declare(root, {});
@@ -176,8 +176,8 @@ class PlanMocks {
                 true};
       // An override is not converted to the type of the output.
       if (!is_own) return {};
-      const Converted typed =
-          called->constraint(output.get("type")).convert(with_marks(value, declared_marks(output)));
+      const Converted typed = called->constraint(output.argument("type"))
+                                  .convert(with_marks(value, declared_marks(output)));
       if (!typed.ok()) return {wrong_output_type(output, typed).detail};
       return {shape_misfit(value, plan.output_type(*called, output), std::string(name))};
     }
@@ -252,7 +252,7 @@ class PlanMocks {
                             place.site(block), part_of(block));
       }
       if (row != grammar::check_block) continue;
-      for (const BlockView& data : block.blocks(grammar::scoped_data_block.name))
+      for (const BlockView& data : block.static_blocks(grammar::scoped_data_block.name))
         declare(facts, place.site(data));
     }
     open_.erase(&module);

@@ -46,7 +46,7 @@ class PlanObject {
       result.value = shape().unset(item);
     }
     if (result.value.is_wholly_known()) return result;
-    if (given == nullptr && (item.is_computed() || !block_.block.get(name).exists()))
+    if (given == nullptr && (item.is_computed() || !block_.block.argument(name).exists()))
       Access::leave_to_provider(result.value);
     if (result.causes.flags == 0 || (!item && given != nullptr && given->shown.is_known()))
       result.causes.add(cause(name, given == nullptr ? "" : first_unknown_in(result.value)));
@@ -134,7 +134,8 @@ class PlanObject {
                                 is_computed ? object_.mock : EvaluatedValue());
     } else if (is_imported()) {
       // The provider's values stay wherever the configuration does not replace them whole.
-      const bool ignores = block_.block.block("lifecycle").get("ignore_changes").exists();
+      const bool ignores =
+          block_.block.static_block("lifecycle").argument("ignore_changes").exists();
       std::erase_if(given, [&](const PlannedAttribute& one) {
         const SchemaItem item = block_.schema[one.name];
         return ignores || item.is_block() || item.is_nested_attribute();
@@ -378,13 +379,13 @@ class PlanObject {
       if (type.is(EvaluatedKind::set))
         result.value = convert(result.value, EvaluatedType::set({})).value;
       if (type.is_primitive() ||
-          (type.is(EvaluatedKind::list) && is_surely_list(declared.get("value")))) {
+          (type.is(EvaluatedKind::list) && is_surely_list(declared.argument("value")))) {
         if (const Converted same = convert(result.value, type); same.ok())
           result.value = same.value;
       }
     }
     result.value =
-        with_marks(block_.called->constraint(declared.get("type")).convert(result.value).value,
+        with_marks(block_.called->constraint(declared.argument("type")).convert(result.value).value,
                    declared_marks(declared));
     return result;
   }

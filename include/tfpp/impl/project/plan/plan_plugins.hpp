@@ -49,13 +49,13 @@ class PlanPlugins {
           constraints_[module.provider_key({name, {}}).source].add(module, name, text_in(value));
         });
     for (const BlockView& block : module.merged().blocks(grammar::terraform_block.name)) {
-      const std::string_view constraint = text_in(block.get("required_version"));
+      const std::string_view constraint = text_in(block.argument("required_version"));
       if (!constraint.empty() &&
           !(module.target() && module.has(grammar::required_version_ignored_since)))
         core_.add(module, "Terraform", constraint);
     }
     for (const BlockView& resource : module.merged().resources())
-      for (const BlockView& provisioner : resource.blocks(grammar::provisioner_block.name))
+      for (const BlockView& provisioner : resource.static_blocks(grammar::provisioner_block.name))
         check_provisioner(module, resource, provisioner);
   }
 

@@ -107,7 +107,7 @@ class PlanTree final : public PlanContext {
   const CheckedModule* module_of(BlockInstances& call) override {
     const CheckedModule& caller = call.module.facts.module;
     const CheckedModule* const child = InstanceTree::module_of(call);
-    const ValueReader source = call.block.get("source");
+    const ValueReader source = call.block.argument("source");
     if (child != nullptr || !is_computed_source(caller, source)) return child;
     const EvaluatedValue path = evaluate(call.site(), source).value;
     return path.has_content() && path.kind() == EvaluatedKind::string

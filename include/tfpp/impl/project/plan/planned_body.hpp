@@ -38,7 +38,7 @@ class PlannedBody {
     if (!scope_.spend(steps_per_block + schema.items().size())) return {};
     Attributes out;
     std::map<std::string_view, Blocks> types;
-    for (const BlockView& part : {body, body.block(grammar::schema_escape_block.name)}) {
+    for (const BlockView& part : {body, body.static_block(grammar::schema_escape_block.name)}) {
       Access::for_each_argument(part, [&](std::string_view name, const ValueReader& value) {
         if (grammar::find_argument(part.row(), name) != nullptr) return;
         if (!schema) return add_as_written(out, name, value);
@@ -377,7 +377,7 @@ class PlannedBody {
   }
 
   void generate(Blocks& found, const BlockView& dynamic) {
-    const ValueReader source = found.source = dynamic.get("for_each");
+    const ValueReader source = found.source = dynamic.argument("for_each");
     const Traced each = scope_.evaluate(source);
     const EvaluatedValue& all = each.value;
     if (std::optional<Finding> problem = check_dynamic_for_each(all))
@@ -391,19 +391,19 @@ class PlannedBody {
     found.lacks_size = found.lacks_size || !has_size;
     found.marks = found.marks | marks_of(all);
     found.is_known = found.is_known && has_size && (all.has_known_order() || found.is_set()) &&
-                     (found.item || !dynamic.get("labels").exists());
+                     (found.item || !dynamic.argument("labels").exists());
     // Terraform evaluates each block, even if it cannot be placed among the others.
     bool is_named = has_size;
     for (std::size_t i = 0; is_named && i < all.size(); ++i) {
       scope_.with_iterator(iterator_of(node_of(dynamic)), {iterator_at(all, i), each.causes}, [&] {
-        const ValueReader name = if_literal(dynamic.get("labels"))[0];
+        const ValueReader name = if_literal(dynamic.argument("labels"))[0];
         const EvaluatedValue label =
             name.exists() ? convert(scope_.evaluate(name).value, EvaluatedType::string()).value
                           : EvaluatedValue::string("");
         is_named = label.has_content() && scope_.spend(1);
         found.is_known = found.is_known && is_named;
         if (is_named)
-          add(found, label.as_string(), dynamic.block(grammar::dynamic_content_block.name),
+          add(found, label.as_string(), dynamic.static_block(grammar::dynamic_content_block.name),
               marks_of(all));
       });
     }

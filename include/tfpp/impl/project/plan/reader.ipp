@@ -136,7 +136,7 @@ inline std::vector<CheckResult> checks_from(const ValueReader& json) {
 
 TFPP_INLINE OutputValues outputs_from(const JsonValue& outputs) {
   OutputValues out;
-  for (const ObjectMember& output : outputs.members()) {
+  for (const ObjectMember& output : if_literal(outputs).members()) {
     out.emplace(output.name, OutputValue{outputs.share(output.value["value"], output.name),
                                          outputs.share(output.value["type"]),
                                          is_true_in(output.value, "sensitive")});
@@ -169,7 +169,7 @@ TFPP_INLINE State state_from(const JsonValue& json, const std::string& name) {
     return {.diagnostics = std::move(problems)};
   State state{.outputs = outputs_from(json.share(json["values"]["outputs"])),
               .checks = checks_from(json),
-              .json = json};
+              .json = json.share(json)};
   add_module(state, json["values"]["root_module"]);
   return state;
 }
@@ -183,8 +183,8 @@ TFPP_INLINE Plan plan_from(const JsonValue& json, const std::string& name) {
             .changes = changes_from(json, "resource_changes"),
             .drift = changes_from(json, "resource_drift"),
             .checks = checks_from(json),
-            .prior_state = state_from(json.share(json["prior_state"])),
-            .json = json};
+            .prior_state = state_from(of_any_shape(json.share(json["prior_state"]))),
+            .json = json.share(json)};
   for (const ObjectMember& output : json["output_changes"].members()) {
     const auto part = [&](std::string_view member) {
       return json.share(output.value[member], output.name);
@@ -249,7 +249,9 @@ TFPP_INLINE State checked_outputs(const JsonValue& json, Diagnostics diagnostics
     diagnostics.add(unexpected_document("Expected the output of terraform output -json.", {}));
     return {.diagnostics = std::move(diagnostics)};
   }
-  return {.outputs = outputs_from(json), .diagnostics = std::move(diagnostics), .json = json};
+  return {.outputs = outputs_from(json),
+          .diagnostics = std::move(diagnostics),
+          .json = json.share(json)};
 }
 
 }  // namespace tfpp::detail

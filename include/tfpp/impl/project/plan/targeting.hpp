@@ -37,7 +37,7 @@ inline bool keeps_object(const ResourceChange& change) {
 
 /// Returns whether the plan may come from `-destroy`, which skips most of the configuration.
 inline bool may_be_destroy_plan(const Plan& plan) {
-  if (!plan.json["planned_values"]["outputs"].empty()) return false;
+  if (!if_literal(plan.json)["planned_values"]["outputs"].empty()) return false;
   if (!plan.changes.empty()) return std::ranges::none_of(plan.changes, keeps_object);
   const std::vector<StateResource>& objects = plan.prior_state.resources;
   return std::ranges::all_of(objects, [](const StateResource& object) { return object.is_data; });
@@ -48,7 +48,8 @@ inline bool skips_outputs(const Plan& plan) {
   std::set<std::string_view> planned;
   for (const OutputChange& change : plan.outputs) planned.insert(change.name);
   bool skips = false;
-  for (const ObjectMember& output : plan.json["configuration"]["root_module"]["outputs"].members())
+  for (const ObjectMember& output :
+       if_literal(plan.json)["configuration"]["root_module"]["outputs"].members())
     skips = skips || !planned.contains(output.name);
   return skips;
 }
@@ -56,7 +57,7 @@ inline bool skips_outputs(const Plan& plan) {
 /// Returns whether a resource of the root module has conditions, and was never expanded.
 inline bool skips_conditions(const Plan& plan) {
   bool skips = false;
-  for (const ValueReader check : plan.json["checks"]) {
+  for (const ValueReader check : if_literal(plan.json)["checks"]) {
     const ValueReader address = check["address"];
     skips = skips || (string_in(address, "kind") == "resource" &&
                       string_in(address, "mode") == "managed" && !address["module"].exists() &&
@@ -100,7 +101,7 @@ inline bool skips_instances(const Plan& plan) {
   }
   planned.try_emplace("");
   std::map<std::string, InstanceCounts> declared;
-  add_constant_counts(declared, "", plan.json["configuration"]["root_module"]);
+  add_constant_counts(declared, "", if_literal(plan.json)["configuration"]["root_module"]);
   if (declared.empty()) return false;
   for (auto& [module, counts] : planned) {
     const auto parsed = InstanceAddress::parse(module);

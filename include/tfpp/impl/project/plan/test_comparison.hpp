@@ -230,7 +230,7 @@ class TestComparison {
     const std::string_view name = provider_name(reference).name;
     for (const BlockView& block : module_.partial().blocks(grammar::terraform_block.name)) {
       const std::string_view source =
-          text_in(if_literal(block.block("required_providers").get(name))["source"]);
+          text_in(if_literal(block.static_block("required_providers").argument(name))["source"]);
       if (!source.empty()) return std::string(source.substr(source.rfind('/') + 1));
     }
     return std::string(name);
@@ -241,7 +241,7 @@ class TestComparison {
     const auto is_untyped = [](const Mock& mock) {
       return mock.origin == Mock::Origin::call &&
              (mock.kind == Mock::Kind::module ||
-              ValueReader(node_of(mock.values), {})[remote_state_outputs].exists());
+              if_literal({node_of(mock.values), {}})[remote_state_outputs].exists());
     };
     const auto wants_set = [](const Diagnostic& one) {
       return one.severity == Severity::error && one.violates(rules::invalid_for_each_argument);

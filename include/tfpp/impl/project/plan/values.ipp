@@ -14,8 +14,9 @@ namespace detail {
 
 TFPP_INLINE bool marks_any(const ValueReader& mask) {
   bool any = mask.kind() == ValueKind::boolean && mask.as_bool();
-  for (const ValueReader element : mask) any = any || marks_any(element);
-  for (const ObjectMember& member : mask.members()) any = any || marks_any(member.value);
+  for (const ValueReader element : if_literal(mask)) any = any || marks_any(element);
+  for (const ObjectMember& member : if_literal(mask).members())
+    any = any || marks_any(member.value);
   return any;
 }
 

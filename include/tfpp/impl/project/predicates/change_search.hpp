@@ -60,7 +60,7 @@ class ChangeSearch {
           judgment.verdict.message() +
           UnknownCauses().add(objects_, selector_.conditions).add(objects_, expected).text());
     }
-    const bool has_some = judgment.verdict && quantifier == Quantifier::some;
+    const bool has_some = judgment.verdict.passed() && quantifier == Quantifier::some;
     if (selector_.selects_outputs)
       return has_some ? Judgment{for_each_root(judgment.verdict, search)} : judgment;
     if (!has_found) judgment = conclude_empty(std::move(judgment), check);
@@ -274,7 +274,7 @@ class ChangeSearch {
   [[nodiscard]] Judgment conclude_empty(Judgment judgment, const GuardCheck& check) const {
     if (std::string doubt = doubt_about_modules(); !doubt.empty())
       return Judgment::cannot_tell(std::move(doubt));
-    if (!judgment.verdict || is_in_plan_) return judgment;
+    if (!judgment.verdict.passed() || is_in_plan_) return judgment;
     const std::vector<const NameIndex*> present = present_names();
     // Only an object that exists can be changed.
     const bool presumes_object = tests_values_ || selector_.action != ChangeAction::create;
@@ -322,7 +322,7 @@ class ChangeSearch {
                                                const BlockSearch& search) const {
     if (search.candidates().size() == 1 || pattern_.has_wildcards()) return passed;
     const testing::Verdict each = search.judge(Quantifier::all, 0, {});
-    if (each) return passed;
+    if (each.passed()) return passed;
     return testing::Verdict::cannot_tell(
         joined({"cannot tell, because several roots have this output; choose one with "
                 "plan_offline(project).at(root)\n",

@@ -33,7 +33,7 @@ inline std::map<std::string_view, ValueReader> members_by_name(const ValueReader
 /// have the shape of the value marks all of it.
 template <class F>
 void for_each_marked(const ValueReader& value, const ValueReader& mask, const F& f) {
-  if (!value.exists() || (!marks_whole(mask) && mask.empty())) return;
+  if (!value.exists() || (!marks_whole(mask) && if_literal(mask).empty())) return;
   if (mask.is_list() && value.is_list()) {
     auto inner = mask.begin();
     for (const ValueReader element : value)
@@ -89,7 +89,7 @@ class ChangedObject {
                        : WithUnknowns{view(change.after), view(change.after_unknown)}),
         schema_(schema) {
     const ValueReader value(node_of(value_), {});
-    const ValueReader details = change.json["change"];
+    const ValueReader details = if_literal(change.json)["change"];
     mark(marks_.sensitive, is_gone ? change.before_sensitive : change.after_sensitive);
     read_causes(details);
     read_texts(node_of(value_), change.evaluated);
@@ -115,7 +115,7 @@ class ChangedObject {
   explicit ChangedObject(const OutputChange& output)
       : value_({{"value", WithUnknowns{view(output.after), view(output.after_unknown)}},
                 {"sensitive", output.sensitive}}) {
-    read_causes(output.json);
+    read_causes(if_literal(output.json));
     const ValueReader both(node_of(value_), {});
     // Terraform keeps no output that is null.
     if (both["value"].is_null()) marks_.unset.push_back(node_of(both["value"]));
@@ -145,9 +145,8 @@ class ChangedObject {
   }
 
   void mark_nullable(const ValueReader& value, const std::set<std::string_view>& names) {
-    if (value.is_expr()) return;
-    for (const ValueReader element : value) mark_nullable(element, names);
-    for (const ObjectMember& member : value.members()) {
+    for (const ValueReader element : if_literal(value)) mark_nullable(element, names);
+    for (const ObjectMember& member : if_literal(value).members()) {
       if (member.value.is_expr() && names.contains(member.name))
         marks_.unsure.push_back(node_of(member.value));
       mark_nullable(member.value, names);

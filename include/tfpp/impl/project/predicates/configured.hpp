@@ -73,8 +73,8 @@ class ConfiguredParts {
     // Only a nested attribute has parts that the provider fills in.
     if (value.is_expr() || (item && !item.is_nested_attribute())) return;
     const bool is_map = item.type().kind() == SchemaType::Kind::map;
-    for (const ValueReader element : value) in_argument(element, item, true);
-    for (const ObjectMember& member : value.members()) {
+    for (const ValueReader element : if_literal(value)) in_argument(element, item, true);
+    for (const ObjectMember& member : if_literal(value).members()) {
       if (!is_map) in_argument(member.value, item[member.name], false);
       for (const ObjectMember& inner :
            is_map ? if_literal(member.value).members() : std::vector<ObjectMember>())
@@ -105,7 +105,7 @@ class ConfiguredParts {
       const bool is_in_order = nested.is_complete && outer.all.size() == 1 && item.is_block() &&
                                item.nesting() == NestingMode::list;
       std::size_t index = 0;
-      for (const ValueReader element : value)
+      for (const ValueReader element : if_literal(value))
         in_body(element, is_in_order ? Bodies{{nested.all[index++]}, true} : nested, item);
     }
   }
@@ -118,7 +118,7 @@ class ConfiguredParts {
     // A set holds equal blocks only once.
     std::set<std::string> distinct;
     for (const ValueReader& block : written.all) distinct.insert(block.json());
-    return distinct.size() == value.size();
+    return distinct.size() == if_literal(value).size();
   }
 
   static bool is_expression(const ValueReader& given) {

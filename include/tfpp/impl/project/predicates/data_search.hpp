@@ -56,7 +56,7 @@ class DataSearch {
                                        .add(objects_, expected)
                                        .text());
     }
-    if (!judgment.verdict || !found_.empty()) return judgment;
+    if (!judgment.verdict.passed() || !found_.empty()) return judgment;
     return check.conclude_empty(std::move(judgment), {&names_},
                                 !expected.empty() || !Access::conditions(selector_).empty());
   }
@@ -125,11 +125,13 @@ class DataSearch {
     for (const ResourceChange* read : std::exchange(uncounted_, {}))
       if (may_hold(plan, read->address, matters))
         left_out_ = joined({"the instances of ", read->address, " are unknown: ", read->reason});
-    if (left_out_.empty()) left_out_ = left_out_modules(plan, matters);
+    if (left_out_.empty() && !Access::skips_modules(selector_))
+      left_out_ = left_out_modules(plan, matters);
   }
 
   void select(const Plan& plan, const ResourceChange& read, SchemaItem schema,
               std::string_view root) {
+    if (Access::skips_modules(selector_) && !read.module_address.empty()) return;
     if (!read.name.empty()) names_.add(read.type, read.name);
     if (!Access::selects(selector_, std::vector<std::string_view>{read.type, read.name})) return;
     if (read.action == ChangeAction::other) return uncounted_.push_back(&read);

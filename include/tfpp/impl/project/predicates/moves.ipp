@@ -20,6 +20,9 @@ TFPP_INLINE Verdict keeps_addresses(const Subject& before, const Subject& after,
                                     const Selector& selector) {
   for (const Subject* version : {&before, &after})
     if (!version->problem().empty()) return Verdict::cannot_tell(version->problem());
+  if (detail::Access::skips_modules(selector))
+    return Verdict::cannot_tell(
+        "keeps_addresses follows moves into modules; remove without_modules()");
   const std::optional<Target> target = detail::loaded_target_of(before, after);
   detail::ComparedVersion earlier = detail::version_of(before, target);
   detail::ComparedVersion later = detail::version_of(after, target);

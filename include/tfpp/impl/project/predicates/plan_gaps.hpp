@@ -186,7 +186,8 @@ inline std::string failure_of(const Plan& plan) {
 /// Returns whether `plan_offline` has made the plan, or the JSON that it was loaded from.
 inline bool is_offline(const Plan& plan) {
   return !plan.origins.empty() ||
-         (!plan.changes.empty() && plan.changes.front().json["change"][offline_member].exists());
+         (!plan.changes.empty() &&
+          if_literal(plan.changes.front().json)["change"][offline_member].exists());
 }
 
 inline constexpr std::string_view lacks_state =

@@ -18,7 +18,7 @@ namespace tfpp::detail {
 class PlanSources {
  public:
   explicit PlanSources(const Plan& plan) : json_(plan.json) {
-    add_module(json_["configuration"]["root_module"], {});
+    add_module(if_literal(json_)["configuration"]["root_module"], {});
     if (declared_.empty()) return;
     for (const ResourceChange& change : plan.changes)
       if (change.after.is_object()) add_object(change.address, change.after);
@@ -52,8 +52,8 @@ class PlanSources {
         output.exists())
       return may_be_null(output["expression"], owner);
     const auto object = objects_.find(owner);
-    return object != objects_.end() && object->second[name].exists() &&
-           object->second[name].is_null();
+    return object != objects_.end() && if_literal(object->second)[name].exists() &&
+           if_literal(object->second)[name].is_null();
   }
 
   [[nodiscard]] ValueReader declaration_of(std::string_view address) const {

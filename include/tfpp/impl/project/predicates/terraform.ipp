@@ -43,7 +43,8 @@ class TerraformTrial {
   void use_local_backend(const Document& document) {
     bool has_backend = false;
     for (const BlockView& terraform : document.blocks("terraform"))
-      has_backend |= terraform.block("backend").exists() || terraform.block("cloud").exists();
+      has_backend |=
+          terraform.static_block("backend").exists() || terraform.static_block("cloud").exists();
     if (!has_backend) return;
     Document local;
     local.add(Terraform().backend("local", Body()));
@@ -198,8 +199,8 @@ TFPP_INLINE testing::TerraformVerdict validate_roots(const Project& project,
                          is_saved ? original : "", options.run);
     const testing::TerraformVerdict own = trial.verdict(
         "validate", false, [&] { return trial.directory().validate({.run = options.run}); });
-    has_passed = has_passed && own;
-    if (!own && !trial.has_failed_download()) rejected_roots.push_back(root);
+    has_passed = has_passed && own.passed();
+    if (!own.passed() && !trial.has_failed_download()) rejected_roots.push_back(root);
     has_failed_download = has_failed_download || trial.has_failed_download();
     message += joined({message.empty() ? "" : "\n", root, ": ", own.message()});
   }

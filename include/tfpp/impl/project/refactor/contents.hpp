@@ -138,12 +138,12 @@ class BlockContents : private VersionFolders, protected InstanceTree {
   std::string content_of(const BlockView& block, Scope& scope) {
     std::string text = text_of_body(block, scope);
     if (block.row() != grammar::module_block) {
-      const std::string_view named = text_in(block.get("provider"));
+      const std::string_view named = text_in(block.argument("provider"));
       const std::string_view type = block.label(0);
       return text + provider_of(named.empty() ? type.substr(0, type.find('_')) : named, scope);
     }
     std::set<std::string> passed;
-    for (const ObjectMember& member : if_literal(block.get("providers")).members())
+    for (const ObjectMember& member : if_literal(block.argument("providers")).members())
       passed.insert(joined({member.name, "=", provider_of(text_in(member.value), scope)}));
     for (const std::string& provider : passed) text += provider;
     return text;
@@ -201,9 +201,10 @@ class BlockContents : private VersionFolders, protected InstanceTree {
   /// Describes what decides the instances of a block.
   std::string repetition_of(ModuleInstance& module, const BlockView& block) {
     Scope scope(*this, module.site(block));
-    return joined({text_of_value(value_of(block.get("count"), scope)), "\x03",
-                   text_of_value(value_of(block.get("for_each"), scope)), "\x03",
-                   text_of_value(value_of(block.block("lifecycle").get("enabled"), scope))});
+    return joined(
+        {text_of_value(value_of(block.argument("count"), scope)), "\x03",
+         text_of_value(value_of(block.argument("for_each"), scope)), "\x03",
+         text_of_value(value_of(block.static_block("lifecycle").argument("enabled"), scope))});
   }
 
   [[nodiscard]] SymbolScope::Cache& cache() noexcept { return cache_; }
@@ -454,7 +455,7 @@ class BlockContents : private VersionFolders, protected InstanceTree {
   }
 
   Traced exported(const Site& site) override {
-    return BlockContents::accepted(site, evaluate(site, site.block.get("value")));
+    return BlockContents::accepted(site, evaluate(site, site.block.argument("value")));
   }
 
   static Traced with_flags(const EvaluatedValue& value, const BlockView& block) {
@@ -470,7 +471,7 @@ class BlockContents : private VersionFolders, protected InstanceTree {
 
   /// `init` may have run in only one of the two versions that are compared.
   const CheckedModule* module_of(BlockInstances& call) override {
-    const std::string_view source = text_in(call.block.get("source"));
+    const std::string_view source = text_in(call.block.argument("source"));
     // Manifests describe a call whose source has a backslash by its inputs, like a remote call.
     if (is_recorded() && source.contains('\\')) return nullptr;
     return is_local_source(source) ? InstanceTree::module_of(call) : nullptr;

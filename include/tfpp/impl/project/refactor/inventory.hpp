@@ -143,14 +143,15 @@ class Inventory final : private SymbolicContents {
 
   void add_statement(const BlockView& block, const InstanceAddress& module) {
     const auto end = [&](std::string_view name) {
-      return InstanceAddress::parse(text_in(block.get(name)));
+      return InstanceAddress::parse(text_in(block.argument(name)));
     };
     if (block.row() == grammar::moved_block) {
       const auto from = end("from");
       const auto to = end("to");
       if (from && to) declarations_.moves.push_back(MoveStatement::written(*from, *to, module));
     } else if (block.row() == grammar::removed_block) {
-      const bool destroys = block.block("lifecycle").get("destroy").try_as<bool>().value_or(true);
+      const bool destroys =
+          block.static_block("lifecycle").argument("destroy").try_as<bool>().value_or(true);
       const auto from = end("from");
       if (!from) return;
       const InstanceAddress pattern = address_in(module, with_any_keys(*from));
@@ -164,12 +165,12 @@ class Inventory final : private SymbolicContents {
   void add_block(ModuleInstance& module, const BlockView& block, InstanceAddress place,
                  std::vector<std::string> unknowns) {
     place.steps.push_back({address_after({}, block)});
-    if (block.row() == grammar::resource_block && !block.get("for_each").exists())
-      declarations_.is_counted.emplace(place.without_keys(), block.get("count").exists());
+    if (block.row() == grammar::resource_block && !block.argument("for_each").exists())
+      declarations_.is_counted.emplace(place.without_keys(), block.argument("count").exists());
     BlockInstances& all = instances(module, block);
     const InstanceList& list = all.list;
     const std::string repetition = !list.is_known || list.all.empty() ? keys_of(module, block) : "";
-    const bool is_switched = is_open() && !list.is_known && is_zero_or_one(block.get("count"));
+    const bool is_switched = is_open() && !list.is_known && is_zero_or_one(block.argument("count"));
     // It matters at which level keys apply, but not at which an object is switched off.
     const auto level = std::ranges::count(place.steps, unknown_key, &InstanceAddress::Step::key);
     if (!list.is_known) unknowns.push_back((is_switched ? "" : std::to_string(level)) + repetition);
@@ -205,16 +206,16 @@ class Inventory final : private SymbolicContents {
     InventoryItem item{
         place,
         place.text(),
-        joined({block.type(), " ", is_call ? text_in(block.get("source")) : block.label(0)}),
+        joined({block.type(), " ", is_call ? text_in(block.argument("source")) : block.label(0)}),
         std::string(block.label(block.label_count() - 1)),
         is_open() ? "" : content_of(block, scope),
         block.row() != grammar::data_block,
         unknowns};
-    item.is_pinned =
-        is_call && is_pinned_call(text_in(block.get("source")), text_in(block.get("version")));
+    item.is_pinned = is_call && is_pinned_call(text_in(block.argument("source")),
+                                               text_in(block.argument("version")));
     if (is_call)
-      item.unknowns.push_back(joined(
-          {text_in(block.get("version")), is_open() ? item.kind + content_of(block, scope) : ""}));
+      item.unknowns.push_back(joined({text_in(block.argument("version")),
+                                      is_open() ? item.kind + content_of(block, scope) : ""}));
     if (block.row() == grammar::resource_block && block.label(0) == data_resource_type)
       add_trigger(item, block, scope);
     if (is_call || has_key(place, unknown_key)) {
@@ -227,12 +228,12 @@ class Inventory final : private SymbolicContents {
   }
 
   void add_trigger(InventoryItem& item, const BlockView& block, Scope& scope) {
-    const ValueReader ignored = block.block("lifecycle").get("ignore_changes");
+    const ValueReader ignored = block.static_block("lifecycle").argument("ignore_changes");
     item.has_ignore_changes = ignored.exists();
     if (ignored.exists() && !ignored.is_list()) return;
     for (const ValueReader path : if_literal(ignored))
       if (first_name(text_in(path)) == replacement_trigger) return;
-    const EvaluatedValue trigger = value_of(block.get(replacement_trigger), scope);
+    const EvaluatedValue trigger = value_of(block.argument(replacement_trigger), scope);
     if (!is_open() || !trigger.is_null()) item.trigger = text_of_value(trigger);
   }
 

@@ -89,8 +89,9 @@ struct RootVersion {
   }
 
   [[nodiscard]] ValueReader default_of(const std::string& name) const {
-    return text::is_identifier(name) ? (*directory).partial().find("var." + name).get("default")
-                                     : ValueReader();
+    return text::is_identifier(name)
+               ? (*directory).partial().find("var." + name).argument("default")
+               : ValueReader();
   }
 };
 

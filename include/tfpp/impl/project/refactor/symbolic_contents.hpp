@@ -66,13 +66,14 @@ class SymbolicContents : protected BlockContents {
     return text_of_value(remembered(instances(module, block), "[keys]", [this, &module, block] {
       Scope scope(*this, module.site(block));
       const BlockView leader = leader_of(module, block);
-      if (const ValueReader each = block.get("for_each"); each.exists() && !leader) {
+      if (const ValueReader each = block.argument("for_each"); each.exists() && !leader) {
         const EvaluatedValue all = value_of(each, scope);
         if (!is_recorded() || keys_.has(all)) return ValueSymbol::of_text(keys_.of(all));
       }
-      return ValueSymbol::of_text(leader ? (block.get("count").exists() ? "length " : "keys ") +
-                                               keys_of(module, leader)
-                                         : repetition_of(module, block));
+      return ValueSymbol::of_text(leader
+                                      ? (block.argument("count").exists() ? "length " : "keys ") +
+                                            keys_of(module, leader)
+                                      : repetition_of(module, block));
     }));
   }
 
@@ -84,7 +85,8 @@ class SymbolicContents : protected BlockContents {
         block, joined({"[value]", member}), [this, &block, name = std::string(member)] {
           Scope scope(*this, block.module.site(block.block));
           return ValueSymbol::described(
-              "one of " + keys_.members_of(value_of(block.block.get("for_each"), scope), name));
+              "one of " +
+              keys_.members_of(value_of(block.block.argument("for_each"), scope), name));
         });
   }
 
@@ -120,7 +122,7 @@ class SymbolicContents : protected BlockContents {
   static BlockView leader_of(const ModuleInstance& module, const BlockView& block) {
     BlockView leader;
     const ValueReader source =
-        block.get("count").exists() ? block.get("count") : block.get("for_each");
+        block.argument("count").exists() ? block.argument("count") : block.argument("for_each");
     if (!source.exists() || block.row() != grammar::resource_block) return leader;
     with_syntax_of(source, false, [&](const SyntaxTree& tree) {
       SyntaxNode node = tree.root();
@@ -164,7 +166,7 @@ class SymbolicContents : protected BlockContents {
       if (steps.starts_with(AddressKind::local))
         follow(module.facts.scope.local_source(steps[1]), module.site({}));
       if (steps.starts_with(AddressKind::variable) && module.call != nullptr)
-        follow(module.call->block.get(steps[1]), module.call->site(module.index));
+        follow(module.call->block.argument(steps[1]), module.call->site(module.index));
       return out;
     });
   }
@@ -201,7 +203,7 @@ class SymbolicContents : protected BlockContents {
 
   /// Returns the type of a variable without its layout and comments.
   [[nodiscard]] std::string type_of(const BlockView& variable) const {
-    const std::string_view written = text_in(variable.get("type"));
+    const std::string_view written = text_in(variable.argument("type"));
     const ParsedType parsed = parse_type(written);
     return std::string(parsed.ok() && !is_recorded() ? parsed.type().text() : written);
   }
@@ -230,7 +232,7 @@ class SymbolicContents : protected BlockContents {
     if (type.contains("optional") || type.contains("set")) changes = type;
     if (const EvaluatedValue null = EvaluatedValue::null();
         binding_of(block, &null) == Binding::by_default)
-      changes += block.get("default").json();
+      changes += block.argument("default").json();
     if (!is_open() || changes.empty() || !has_mark(deep_marks_of(given.value), ValueSymbol::mark))
       return BlockContents::accepted(site, std::move(given));
     const TypeConstraint& constraint = site.module->facts.constraint(block);
@@ -279,7 +281,7 @@ class SymbolicContents : protected BlockContents {
   /// Describes what decides an attribute of an object. An empty `name` stands for all.
   std::string source_of(const BlockView& block, std::string_view name, Scope& scope) {
     if (block.row() == grammar::data_block) {
-      const EvaluatedValue file = value_of(block.get("filename"), scope);
+      const EvaluatedValue file = value_of(block.argument("filename"), scope);
       return joined({block.label(0), content_of(block, scope),
                      file.is_null()
                          ? ""
@@ -288,16 +290,19 @@ class SymbolicContents : protected BlockContents {
     const std::string address = address_after(scope.module().prefix, block);
     std::string out = ValueSymbol::of_object(block_address_of(address)).as_string();
     if (block.row() == grammar::module_block && version().ignores_remote_inputs &&
-        !is_local_source(text_in(block.get("source"))))
+        !is_local_source(text_in(block.argument("source"))))
       return out;
     if (block.row() != grammar::resource_block)
-      return joined({out, text_in(block.get("version")), content_of(block, scope)});
-    if (block.get(name).exists()) return out + text_of_value(value_of(block.get(name), scope));
+      return joined({out, text_in(block.argument("version")), content_of(block, scope)});
+    if (block.argument(name).exists())
+      return out + text_of_value(value_of(block.argument(name), scope));
     // A computed value may change whenever the object does. Only a provider knows more.
-    out += text_of_value(value_of(block.block("lifecycle").get("replace_triggered_by"), scope));
+    out += text_of_value(
+        value_of(block.static_block("lifecycle").argument("replace_triggered_by"), scope));
     const bool is_built_in_id = block.label(0) == data_resource_type && name == "id";
-    return out + (is_built_in_id ? text_of_value(value_of(block.get(replacement_trigger), scope))
-                                 : content_of(block, scope));
+    return out + (is_built_in_id
+                      ? text_of_value(value_of(block.argument(replacement_trigger), scope))
+                      : content_of(block, scope));
   }
 
   const Deployment* deployment_;

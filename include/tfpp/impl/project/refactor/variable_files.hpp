@@ -64,7 +64,7 @@ class OfferedValues {
   explicit OfferedValues(const RootVersion& version) {
     VariableSources& usual = by_file_[""] = version.values;
     for (const BlockView& variable : (*version.directory).partial().variables())
-      usual.emplace(variable.label(0), variable.get("default"));
+      usual.emplace(variable.label(0), variable.argument("default"));
     const RootValues automatic(version.directory->files());
     for (const auto& [name, value] : automatic.all())
       hidden_[std::string(name)] = {version.default_of(std::string(name))};

@@ -71,7 +71,7 @@ class RootDigester {
       : version_(std::move(version)), output_(std::move(output)) {
     for (const BlockView& variable : (*version_.directory).partial().variables()) {
       const std::string name(variable.label(0));
-      const ValueReader usual = variable.get("default");
+      const ValueReader usual = variable.argument("default");
       if (is_secret_variable(variable)) secret_defaults_[name] = usual;
       open_.tags[name] = usual.exists() && !is_secret_variable(variable) ? usual.json() : "";
     }

@@ -151,7 +151,7 @@ class DeletedFiles {
     Names out;
     for (const BlockView& block : file.partial().blocks()) {
       const auto address = [&](std::string_view name) {
-        return block.get(name).try_as<std::string>().value_or("");
+        return block.argument(name).try_as<std::string>().value_or("");
       };
       if (block.label_count() != 0) {
         out.insert(joined({kind, block.address()}));

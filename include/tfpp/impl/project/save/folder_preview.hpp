@@ -156,7 +156,7 @@ class FolderPreview {
         loaded_.emplace(real, load_directory(copy_of(real), {.target = context_.target}))
             .first->second;
     for (const BlockView& call : loaded.partial().blocks(grammar::module_block.name)) {
-      const std::string_view source = text_in(call.get("source"));
+      const std::string_view source = text_in(call.argument("source"));
       if (is_local_source(source) && loaded_.size() < most_folders)
         load_real(*called_.insert(below(real, local_source_path(source))).first);
     }

@@ -118,9 +118,9 @@ class FolderSecrets {
            void (SecretIndex::*enter)(const Document&, const SecretSources&)) {
     std::vector<BlockView> calls = file.blocks(grammar::module_block.name);
     for (const BlockView& run : file.blocks(grammar::run_block.name))
-      calls.push_back(run.block(grammar::module_block.name));
+      calls.push_back(run.static_block(grammar::module_block.name));
     for (const BlockView& call : calls) {
-      if (const std::string_view source = text_in(call.get("source")); is_local_source(source))
+      if (const std::string_view source = text_in(call.argument("source")); is_local_source(source))
         add_folder(filesystem_path(path).parent_path() /
                    filesystem_path(local_source_path(source)));
     }

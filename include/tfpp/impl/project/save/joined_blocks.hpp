@@ -90,7 +90,8 @@ class JoinedBlocks {
       if (counts) std::ranges::for_each(file.document.resources(), add);
       for (const BlockView& call : file.document.modules()) {
         if (counts) add(call);
-        if (const std::string_view source = text_in(call.get("source")); is_local_source(source))
+        if (const std::string_view source = text_in(call.argument("source"));
+            is_local_source(source))
           out.merge(blocks_of(version, called_folder(folder, source), is_generated,
                               joined({start, call.address(), "."})));
       }

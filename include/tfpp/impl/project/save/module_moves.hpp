@@ -94,7 +94,7 @@ class ModuleMoves {
     Document blocks = load(file->second.text.str()).partial();
     erase_where(blocks, [&](const BlockView& block) {
       return std::ranges::any_of(expired, [&](const MoveStatement& move) {
-        return text_in(block.get("from")) == MoveStatement::text_of_end(move.from);
+        return text_in(block.argument("from")) == MoveStatement::text_of_end(move.from);
       });
     });
     change_.before().amend({{path, {FileText(to_json(blocks))}}});

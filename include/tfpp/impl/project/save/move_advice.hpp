@@ -26,7 +26,7 @@ inline std::string advice_in_module(FolderPreview& files, std::string folder, In
                                     InstanceAddress to) {
   while (from.steps.size() > 1 && to.steps.size() > 1 && from.steps.front() == to.steps.front()) {
     const BlockView call = files.load(folder).partial().find(to.steps.front().name);
-    const std::string_view source = text_in(call.get("source"));
+    const std::string_view source = text_in(call.argument("source"));
     if (!is_local_source(source)) break;
     folder = called_folder(folder, source);
     for (InstanceAddress* end : {&from, &to}) end->steps.erase(end->steps.begin());

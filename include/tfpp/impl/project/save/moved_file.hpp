@@ -55,11 +55,12 @@ struct MovedFile {
       const Loaded file = load(side_of_conflict(text, side));
       has_errors = has_errors || !file;
       for (const BlockView& block : file.partial().blocks()) {
-        RecordedMove move{{block.get("from").try_as<std::string>().value_or(""),
-                           block.get("to").try_as<std::string>().value_or(""), "added by hand"},
-                          root,
-                          version,
-                          /*is_merged=*/true};
+        RecordedMove move{
+            {block.argument("from").try_as<std::string>().value_or(""),
+             block.argument("to").try_as<std::string>().value_or(""), "added by hand"},
+            root,
+            version,
+            /*is_merged=*/true};
         const auto from = InstanceAddress::parse(move.from);
         const auto to = InstanceAddress::parse(move.to);
         const bool is_move = block.row() == grammar::moved_block && from && to &&

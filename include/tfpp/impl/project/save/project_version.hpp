@@ -35,11 +35,6 @@ class ProjectVersion {
     /// The usual directory of the other workspaces, as `StatePlace` has it, unless that exists.
     std::string unused_workspaces{};
 
-    /// Returns whether this checkout lacks the file that selected a recorded state.
-    [[nodiscard]] bool lacks_file_of(const StateDigest& recorded) const {
-      return !recorded.file.empty() &&
-             !(recorded.is_outside ? files.outside : files.own).contains(recorded.file);
-    }
     [[nodiscard]] bool has_local_state() const noexcept {
       return has_state_file || unused_workspaces.empty();
     }
@@ -133,7 +128,7 @@ class ProjectVersion {
                saved_.is_generated(path_in(root, file.path.substr(file.path.rfind('/') + 1)));
       });
       if (step.is_module())
-        root = called_folder(root, text_in(module.partial().find(step.name).get("source")));
+        root = called_folder(root, text_in(module.partial().find(step.name).argument("source")));
     }
     return count;
   }
@@ -144,8 +139,8 @@ class ProjectVersion {
     std::vector<std::string> out{root};
     for (std::size_t i = 0; i + 1 < address.steps.size(); ++i) {
       const BlockView call = files_.load(out.back()).partial().find(address.steps[i].name);
-      if (!is_local_source(text_in(call.get("source")))) break;
-      out.push_back(called_folder(out.back(), text_in(call.get("source"))));
+      if (!is_local_source(text_in(call.argument("source")))) break;
+      out.push_back(called_folder(out.back(), text_in(call.argument("source"))));
     }
     return out;
   }

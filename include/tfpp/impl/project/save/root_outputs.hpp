@@ -104,7 +104,7 @@ class RootOutputs {
       return std::string();
     };
     const LoadedDirectory& module = *version.directory;
-    if (module && !module.partial().outputs(name.empty() ? "*" : name).empty()) {
+    if (module && !module.partial().outputs(text::is_identifier(name) ? name : "*").empty()) {
       // A reader gets the outputs of whichever root has the state that it names.
       const std::string place =
           fingerprint(RootState(module.partial(), version.target, path).place(version).key);

@@ -82,7 +82,7 @@ class UnchangedBlocks {
     }
     // OpenTofu can switch a block off in its `lifecycle`.
     return !node_of(block).items().blocks().empty() &&
-           block.block("lifecycle").get("enabled").exists();
+           block.static_block("lifecycle").argument("enabled").exists();
   }
 
   /// Adds the blocks that `moved`, `removed` and `import` blocks name.
@@ -90,7 +90,7 @@ class UnchangedBlocks {
     for (const BlockView& block : blocks) {
       if (block.label_count() != 0 || block.row() == grammar::locals_block) continue;
       for (const std::string_view end : {"from", "to"})
-        if (const auto address = InstanceAddress::parse(text_in(block.get(end))))
+        if (const auto address = InstanceAddress::parse(text_in(block.argument(end))))
           named.insert(address->steps.front().name);
     }
   }

@@ -44,7 +44,7 @@ class RemoteState {
     Object settings;
     for (const ArgumentView& setting : body.arguments()) add(settings, setting.name, setting.value);
     for (const BlockView& nested : body.blocks()) {
-      if (!has_token(nested.get("web_identity_token")))
+      if (!has_token(nested.argument("web_identity_token")))
         add_nested(settings, nested.type(), settings_of(nested));
     }
     return settings;

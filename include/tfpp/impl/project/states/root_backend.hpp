@@ -111,7 +111,7 @@ class RootBackend {
   bool search(const std::string& name, const Document& document) {
     for (const BlockView& settings : document.blocks(grammar::terraform_block.name)) {
       for (const std::string_view kind : {"backend", "cloud", "state_store"}) {
-        if (const BlockView found = settings.block(kind)) {
+        if (const BlockView found = settings.static_block(kind)) {
           block_ = found;
           file_ = name;
         }

@@ -57,7 +57,7 @@ class BackendSettings {
             ? load(joined({R"({"terraform": {"backend": {"b": )", body, "}}}"}))
             : load(joined({"terraform {\nbackend \"b\" {\n", body, "\n}\n}\n"}), {.name = "b.tf"});
     for (const BlockView& block : file.partial().blocks(grammar::terraform_block.name))
-      override_with(block.block("backend"));
+      override_with(block.static_block("backend"));
     return file ? std::string() : file.diagnostics()[0].summary;
   }
   void override_with(const std::string& name, const std::string& value) {

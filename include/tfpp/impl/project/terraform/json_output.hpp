@@ -75,7 +75,7 @@ inline std::string_view json_in(std::string_view out) {
 /// values. The copy does not exist if `json` has a number that is too large for a double.
 inline JsonValue readable(const boost::json::value& json) {
   try {
-    return JsonValue(json);
+    return of_any_shape(JsonValue(json));
   } catch (const Error&) {
     return {};
   }

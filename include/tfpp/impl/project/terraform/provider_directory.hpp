@@ -49,7 +49,7 @@ inline void share_providers(const std::filesystem::path& scratch,
                             const std::filesystem::path& data, const JsonValue& selections) {
   Terraform settings;
   std::size_t count = 0;
-  for (const ObjectMember& provider : selections.members()) {
+  for (const ObjectMember& provider : if_literal(selections).members()) {
     settings.required_provider(joined({"p", std::to_string(++count)}),
                                {std::string(provider.name), ""});
   }

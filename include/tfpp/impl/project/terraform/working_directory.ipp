@@ -96,7 +96,7 @@ TFPP_INLINE Schemas WorkingDirectory::schemas(const RunOptions& options) const {
   if (!loaded) detail::fail_unreadable(program_.name_of("providers schema"), std::move(output));
   Schemas result = *std::move(loaded);
   const JsonValue selections = provider_selections(options);
-  for (const ObjectMember& selected : selections.members()) {
+  for (const ObjectMember& selected : detail::if_literal(selections).members()) {
     if (selected.value.is_string() && result.find_provider(selected.name) != nullptr)
       result.set_version(selected.name, selected.value.as_string());
   }

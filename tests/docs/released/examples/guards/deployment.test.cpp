@@ -22,7 +22,7 @@ Stack stack_of(const std::string& text, const Deployment& deployment = {}) {
   return planned(load_directory(folder.path()), schemas, deployment);
 }
 
-bool fails(const Verdict& verdict) { return !verdict && !verdict.undecided(); }
+bool fails(const Verdict& verdict) { return !verdict.passed() && !verdict.undecided(); }
 
 bool says(const Verdict& verdict, const char* part) { return verdict.message().contains(part); }
 

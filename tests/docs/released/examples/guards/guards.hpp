@@ -21,7 +21,7 @@ inline Verdict require(const std::string& rule, const std::vector<Verdict>& part
   std::string doubts;
   for (const Verdict& part : parts) {
     std::string& text = part.undecided() ? doubts : failures;
-    if (!part && !text.contains(part.message())) text += "\n" + part.message();
+    if (!part.passed() && !text.contains(part.message())) text += "\n" + part.message();
   }
   if (!failures.empty()) return {false, "expected that " + rule + failures};
   const std::string advice =
@@ -55,7 +55,7 @@ inline Verdict with_exemptions(Verdict (*guard)(const Stack&), Stack stack,
   }
   Verdict verdict = guard(stack);
   if (mistakes.empty()) return verdict;
-  return {false, verdict ? mistakes.substr(1) : verdict.message() + mistakes};
+  return {false, verdict.passed() ? mistakes.substr(1) : verdict.message() + mistakes};
 }
 
 /// Runs a guard on each root by itself, for a rule in which one block covers its whole root.

@@ -24,12 +24,12 @@ rules.add(Resource("aws_wafv2_ip_set", "office")
               .set("name", "office")
               .set("scope", comment_above("The load balancer uses it.", "REGIONAL"))
               .set("ip_address_version", "IPV4")
-              .set("addresses", List{"10.1.0.0/16", comment_after("10.3.0.0/16", "remove after the audit")})
-              .set("tags", {{"Owner", comment_after("network", "pays for it")}}));
+              .set("addresses", List{"10.1.0.0/16", comment_next_to("remove after the audit", "10.3.0.0/16")})
+              .set("tags", {{"Owner", comment_next_to("pays for it", "network")}}));
 std::cout << to_hcl(rules);
 } else if (std::getenv("BLOCK_13")) {
 Document audit;
-audit.add(Locals().set("readers", List{"10.1.0.0/16", comment_after("10.3.0.0/16", "remove after the audit")}));
+audit.add(Locals().set("readers", List{"10.1.0.0/16", comment_next_to("remove after the audit", "10.3.0.0/16")}));
 std::cout << to_json(audit);
 } else if (std::getenv("BLOCK_15")) {
 Document pinned;

@@ -21,12 +21,12 @@ endfunction()
 tfpp_add_framework_test(googletest GTest::gtest_main)
 tfpp_add_framework_test(catch2 Catch2::Catch2WithMain)
 if(TARGET tfpp_catch2_tests)
-  # One of the two cases must fail and print its message.
+  # Two of the three cases must fail once each, and print their messages.
   set_tests_properties(testing/catch2 PROPERTIES PASS_REGULAR_EXPRESSION
-    "there is no output \"name\"; found output.ip.*1 passed.*1 failed.*4 assertions")
+    "there is no output \"name\"; found output.ip.*cannot tell why.*1 passed.*2 failed.*3 passed . 2 failed")
 endif()
 tfpp_add_framework_test(doctest doctest::doctest)
 if(TARGET tfpp_doctest_tests)
   set_tests_properties(testing/doctest PROPERTIES PASS_REGULAR_EXPRESSION
-    "there is no output \"name\"; found output.ip.*1 passed . 1 failed.*3 passed . 1 failed")
+    "there is no output \"name\"; found output.ip.*cannot tell why.*1 passed . 2 failed.*3 passed . 2 failed")
 endif()

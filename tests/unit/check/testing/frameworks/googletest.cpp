@@ -31,6 +31,11 @@ TEST(Verdicts, ArePrintedAsTheirMessages) {
                        "expected no matching output, found output.ip");
 }
 
+TEST(Verdicts, ThatCannotTellFailEitherWay) {
+  EXPECT_NONFATAL_FAILURE(EXPECT_TRUE(Verdict::cannot_tell("cannot tell why")), "cannot tell why");
+  EXPECT_NONFATAL_FAILURE(EXPECT_FALSE(Verdict::cannot_tell("cannot tell why")), "cannot tell why");
+}
+
 TEST(Verdicts, ShowTheirWarningsWhenTheyPass) {
   const Schemas schemas = *parse_schemas(R"({"format_version": "1.0", "provider_schemas": {
     "registry.terraform.io/hashicorp/a": {"resource_schemas": {"a_vm": {"block": {}}}}}})");

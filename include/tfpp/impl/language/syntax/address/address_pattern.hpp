@@ -31,6 +31,25 @@ class AddressPattern {
     symbols_ = symbols_of(exact_ ? literally(exact_->text()) : completed());
   }
 
+  /// Splits `pattern` at the dots that are not in a quoted key.
+  static std::vector<Part> split(std::string_view pattern) {
+    std::vector<Part> parts(1);
+    bool is_quoted = false;
+    for (std::size_t i = 0; i < pattern.size(); ++i) {
+      const char c = pattern[i];
+      if (c == '.' && !is_quoted) {
+        parts.emplace_back();
+        continue;
+      }
+      Part& part = parts.back();
+      std::string& text = c == '[' || !part.key.empty() ? part.key : part.name;
+      text += c;
+      if (c == '\\' && i + 1 < pattern.size()) text += pattern[++i];
+      if (c == '"') is_quoted = !is_quoted;
+    }
+    return parts;
+  }
+
   /// Returns the pattern that selects only `address`.
   static std::string literally(std::string_view address) {
     std::string out;
@@ -170,24 +189,6 @@ class AddressPattern {
     std::string out;
     for (const char16_t c : symbols_of(pattern)) out += static_cast<char>(c);
     return out;
-  }
-
-  static std::vector<Part> split(std::string_view pattern) {
-    std::vector<Part> parts(1);
-    bool is_quoted = false;
-    for (std::size_t i = 0; i < pattern.size(); ++i) {
-      const char c = pattern[i];
-      if (c == '.' && !is_quoted) {
-        parts.emplace_back();
-        continue;
-      }
-      Part& part = parts.back();
-      std::string& text = c == '[' || !part.key.empty() ? part.key : part.name;
-      text += c;
-      if (c == '\\' && i + 1 < pattern.size()) text += pattern[++i];
-      if (c == '"') is_quoted = !is_quoted;
-    }
-    return parts;
   }
 
   static bool is_module_word(const Part& part) noexcept {

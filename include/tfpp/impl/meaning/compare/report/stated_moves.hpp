@@ -31,7 +31,8 @@ class StatedMoves {
     }
     for (const BlockView& removed : file.blocks(grammar::removed_block.name)) {
       const End from = end_in(removed, "from");
-      const bool destroys = removed.block("lifecycle").get("destroy").try_as<bool>().value_or(true);
+      const bool destroys =
+          removed.static_block("lifecycle").argument("destroy").try_as<bool>().value_or(true);
       if (!from.is_part()) removed_.emplace(from.block, destroys ? Move::destroyed : Move::removed);
     }
   }
@@ -115,8 +116,8 @@ class StatedMoves {
 
   static Keys keys_of(BlockRef block) {
     const BlockView view(block);
-    if (view.get("count").exists()) return Keys::numbers;
-    return view.get("for_each").exists() ? Keys::texts : Keys::none;
+    if (view.argument("count").exists()) return Keys::numbers;
+    return view.argument("for_each").exists() ? Keys::texts : Keys::none;
   }
 
   /// Returns whether the literal `count` or `for_each` of a block has a key such as `[0]`.
@@ -125,8 +126,9 @@ class StatedMoves {
     const BlockView view(block);
     const std::string inner = key.substr(1, key.size() - 2);
     if (kind_of(key) == Keys::numbers)
-      return std::strtod(inner.c_str(), nullptr) < view.get("count").try_as<double>().value_or(0);
-    const ValueReader each = view.get("for_each");
+      return std::strtod(inner.c_str(), nullptr) <
+             view.argument("count").try_as<double>().value_or(0);
+    const ValueReader each = view.argument("for_each");
     return each.is_object() && each[inner.substr(1, inner.size() - 2)].exists();
   }
 

@@ -76,16 +76,16 @@ class TemplateInputs {
 
   static EvaluatedMarks marks_of(const BlockView& variable) {
     EvaluatedMarks marks = EvaluatedMarks::none;
-    if (variable.get("sensitive").value_or(false)) marks = EvaluatedMarks::sensitive;
-    if (variable.get("ephemeral").value_or(false)) marks = marks | EvaluatedMarks::ephemeral;
+    if (variable.argument("sensitive").value_or(false)) marks = EvaluatedMarks::sensitive;
+    if (variable.argument("ephemeral").value_or(false)) marks = marks | EvaluatedMarks::ephemeral;
     return marks;
   }
 
   static EvaluatedValue unknown_value_of(const BlockView& variable) {
     EvaluatedValue value;
-    if (const ValueReader type = variable.get("type"); type.exists())
+    if (const ValueReader type = variable.argument("type"); type.exists())
       value = EvaluatedValue::unknown(TypeConstraint(type.as_type()).type().without_optional());
-    if (!variable.get("nullable").value_or(true)) value = value.never_null();
+    if (!variable.argument("nullable").value_or(true)) value = value.never_null();
     return with_marks(value, marks_of(variable));
   }
 
@@ -133,7 +133,7 @@ class TemplateInputs {
       const bool stays = marks_of(variable) != EvaluatedMarks::none ||
                          explicitly_kept_.contains(address_of(variable));
       if (stays || variables_.find(variable.label(0)) != nullptr) continue;
-      if (variable.get("default").exists()) {
+      if (variable.argument("default").exists()) {
         variables_.add_default(variable);
       } else {
         missing += joined({missing.empty() ? "" : ", ", address_of(variable)});

@@ -26,7 +26,7 @@ Document main_tf() {
     .set("actions", List{"allow", "log"})
     .set("network", network.id())
     .block("match", Body().set("ports",
-      comment_after(expr("[for port in local.ports : port]"), "In the order of their names.")))
+      comment_next_to("In the order of their names.", expr("[for port in local.ports : port]"))))
     .dynamic(Dynamic("target")
       .for_each(service)
       .content(

@@ -17,7 +17,7 @@ Document network_tf() {
     .zones(comment_above("A new zone needs no edit.", all.names()))
     .peers({Object{{"name", "office"}}})
     .tags(Object{
-      {"Env", comment_after(var("env"), "For the bill.")}, {"Workspace", terraform::workspace}}));
+      {"Env", comment_next_to("For the bill.", var("env"))}, {"Workspace", terraform::workspace}}));
 
   return doc;
 }

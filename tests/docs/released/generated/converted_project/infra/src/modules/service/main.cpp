@@ -21,7 +21,7 @@ Document main_tf() {
   doc.add(Output("settings")
     .value(fn::jsonencode(Object{
       {"port", listener.attr("port")},
-      {"paths", List{comment_after("/", "The start page."), "/health"}}}))
+      {"paths", List{comment_next_to("The start page.", "/"), "/health"}}}))
     .description(
       "The settings of the\n"
       "load balancer.\n"));
