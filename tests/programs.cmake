@@ -64,7 +64,7 @@ tfpp_assign(runner_judged
   laws/histories support/terraform)
 tfpp_assign(tool
   command/ unit/document/typed/
-  laws/secrets unit/document/built_in unit/document/required_providers)
+  laws/copied_secrets laws/secrets unit/document/built_in unit/document/required_providers)
 
 file(GLOB_RECURSE found_tests RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *.test.cpp)
 list(FILTER found_tests EXCLUDE REGEX "^docs/released/")

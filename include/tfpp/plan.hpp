@@ -3,7 +3,7 @@
 
 /// Reads plans and states, computes offline plans, and tests them.
 ///
-///     const Plan plan = load_plan("plan.json");
+///     const Plan plan = load_plan("tfplan.json");
 ///     BOOST_TEST(creates(plan, "aws_instance.web", with("id", unknown())));
 ///     BOOST_TEST(none(plan, destroys()));
 ///

@@ -3,9 +3,9 @@
 
 #include <tfpp/api/base/path_text.hpp>
 #include <tfpp/impl/base/read_file.hpp>
+#include <tfpp/impl/base/replacement_file.hpp>
 
 #include <cstddef>
-#include <fstream>
 #include <string>
 #include <utility>
 
@@ -28,15 +28,8 @@ std::string contents_of(const fs::path& path) {
 
 void write_file(const fs::path& path, std::string_view text) {
   if (path.has_parent_path()) fs::create_directories(path.parent_path());
-  const fs::path temporary = fs::path(path) += ".tmp";
-  std::ofstream out(temporary, std::ios::binary);
-  out << text;
-  out.close();
-  if (!out) {
-    fs::remove(temporary);
-    throw tfpp::Error("cannot write " + path.string());
-  }
-  fs::rename(temporary, path);
+  tfpp::detail::replace_file(tfpp::PathText(path), text,
+                             tfpp::detail::ReplacementFile::Leftovers::ignored);
 }
 
 Library::Library(Package root) : root_(std::move(root)) {

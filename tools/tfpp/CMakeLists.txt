@@ -32,8 +32,8 @@ std::string_view embedded_template(std::string_view name) {
 
 tfpp_add_generator_library()
 add_executable(tfpp_command
-  annotations.cpp check_command.cpp compared_side.cpp convert_command.cpp diff_command.cpp directories.cpp
-  documentation.cpp explain_command.cpp files.cpp format_command.cpp generate_command.cpp
+  annotations.cpp check_command.cpp compared_side.cpp convert_command.cpp diff_command.cpp diff_report.cpp
+  directories.cpp documentation.cpp explain_command.cpp file_tree.cpp files.cpp format_command.cpp generate_command.cpp
   graph_command.cpp main.cpp module_tree.cpp moved_comments.cpp
   needed_files.cpp sarif.cpp schema_command.cpp
   target.cpp terminal.cpp

@@ -7,7 +7,7 @@
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/base/text/lines.hpp>
 #include <tfpp/impl/document/model/headings.hpp>
-#include <tfpp/impl/meaning/edit/document_editor.hpp>
+#include <tfpp/impl/files/load/directory_loader.hpp>
 #include <tfpp/load_directory.hpp>
 
 #include <algorithm>
@@ -31,15 +31,19 @@ std::vector<std::string> comments_outside_blocks(const tfpp::Document& file) {
   return comments;
 }
 
-void add_headings(const tfpp::Document& file,
-                  std::map<std::string, std::vector<std::string>>& headings) {
+/// Returns the files of a module's configuration with their headings in the blocks, where a
+/// conversion to JSON puts them. Returns nothing if there is no heading.
+std::vector<tfpp::LoadedFile> with_moved_headings(const tfpp::LoadedDirectory& module) {
   using tfpp::detail::Headings;
-  const Headings all(file);
-  for (const Headings::Comment& comment : all.comments()) {
-    if (comment.block == tfpp::detail::BlockTree::none) continue;
-    headings[describe_block(tfpp::detail::block_of(file, comment.block))].emplace_back(
-        comment.text.text());
-  }
+  std::vector<tfpp::LoadedFile> files;
+  const auto has_heading = [](const tfpp::LoadedFile& one) {
+    return Headings(one.document).exist();
+  };
+  if (std::ranges::any_of(module.files(), has_heading)) files = module.files();
+  for (tfpp::LoadedFile& file : files)
+    if (const Headings headings(file.document); headings.exist())
+      file.document = with_headings_in_blocks(file.document, headings);
+  return files;
 }
 
 /// Returns whether a variable has a default, or a file gives values to variables.
@@ -56,57 +60,40 @@ bool has_variable_values(const tfpp::LoadedDirectory& module) {
 
 }  // namespace
 
-void move_headings_into_blocks(ComparedSide& side) {
-  using tfpp::detail::DocumentEditor;
-  DocumentEditor(side.configuration)
-      .rebuild([&](tfpp::detail::BlockRef block, std::uint32_t /*entry*/, tfpp::detail::Tape& out) {
-        const auto found = side.headings.extract(describe_block(block));
-        if (!found) return DocumentEditor::Fate::kept;
-        tfpp::detail::TapeBuilder builder(out);
-        const std::size_t at = builder.open_like(block);
-        for (const std::string& heading : found.mapped()) {
-          builder.comment(heading);
-          for (const std::string_view line : tfpp::detail::text::lines_of(heading))
-            side.file_comments.extract(std::string(tfpp::detail::text::without_newline(line)));
-        }
-        out.append(block.items());
-        builder.close_block(at);
-        return DocumentEditor::Fate::rewritten;
-      });
-}
-
 bool is_native_file(const tfpp::Document& file) {
   return tfpp::detail::DocumentAccess::source(file).syntax == tfpp::Syntax::native;
 }
 
 ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>& target,
-                     const tfpp::Schemas* schemas, ErrorText errors) {
+                     TreePaths& paths, ErrorText errors) {
+  const tfpp::Schemas* const schemas = paths.schemas();
   if (!is_directory_path(path)) {
     ComparedSide file{.configuration = valid_file(path, target, schemas, errors),
                       .directory = folder_of_file(path)};
     file.is_native = is_native_file(file.configuration);
-    file.needed = needed_paths_of_file(path, file.configuration, schemas);
-    file.whole_files = {path};
+    file.needed = paths.of_file(path, file.configuration);
+    file.files = {path};
     return file;
   }
   tfpp::LoadedDirectory loaded = valid_module(path, target, schemas, errors);
-  std::vector<NeededPath> needed = needed_paths_of_tree(loaded, schemas);
+  std::vector<NeededPath> needed = paths.of(loaded);
   // The values of the module's variables may name further paths.
   if (has_variable_values(loaded)) {
     for (NeededPath& used : paths_in_use(loaded, {}))
       if (!used.is_written && !used.is_module) needed.push_back(std::move(used));
   }
-  // An override drops values from the merged document.
+  if (std::vector<tfpp::LoadedFile> files = with_moved_headings(loaded); !files.empty())
+    loaded = tfpp::detail::DirectoryLoader::combined(path, std::move(files));
   const bool is_whole = std::ranges::none_of(loaded.files(), &tfpp::LoadedFile::is_override);
   std::set<std::string> read;
   bool has_native_file = false;
   std::multimap<std::string, std::string> comments;
-  std::map<std::string, std::vector<std::string>> headings;
+  std::vector<std::string> files;
   for (const tfpp::LoadedFile& file : loaded.files()) {
     read.insert(file.path);
     if (file.document.kind() != tfpp::FileKind::configuration) continue;
     has_native_file = has_native_file || is_native_file(file.document);
-    add_headings(file.document, headings);
+    files.push_back(file.path);
     for (const std::string& comment : comments_outside_blocks(file.document))
       for (const std::string_view line : tfpp::detail::text::lines_of(comment))
         comments.emplace(tfpp::detail::text::without_newline(line), file.path);
@@ -125,8 +112,8 @@ ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>&
                    path,
                    std::move(needed),
                    std::move(comments),
-                   std::move(headings)};
-  if (is_whole) out.whole_files.assign(read.begin(), read.end());
+                   std::move(files),
+                   is_whole};
   // The headers are compared separately, so that the order of the files does not matter.
   out.configuration.erase_comments();
   for (const std::string& file : all) {

@@ -36,21 +36,17 @@ struct ComparedSide {
   std::vector<NeededPath> needed{};
   /// The comments outside blocks, with their files. The merged configuration has none of them.
   std::multimap<std::string, std::string> file_comments{};
-  /// Those of them that are headings, by the block that follows them.
-  std::map<std::string, std::vector<std::string>> headings{};
-  /// The files of which `configuration` has every value.
-  std::vector<std::string> whole_files{};
+  /// The paths of the files that `configuration` was made from.
+  std::vector<std::string> files{};
+  /// Whether it has every value of those files. An override drops some.
+  bool is_whole = true;
 };
 
 /// Reads a file or a directory.
-/// @param schemas They tell which arguments are secret, and may be null.
 /// @throws CommandError if it does not load.
 [[nodiscard]] ComparedSide side_at(const std::string& path,
-                                   const std::optional<tfpp::Target>& target,
-                                   const tfpp::Schemas* schemas, ErrorText errors);
-
-/// Moves the headings of a directory into their blocks, where its conversion to JSON has them.
-void move_headings_into_blocks(ComparedSide& side);
+                                   const std::optional<tfpp::Target>& target, TreePaths& paths,
+                                   ErrorText errors);
 
 /// Returns whether a file was loaded from native syntax.
 [[nodiscard]] bool is_native_file(const tfpp::Document& file);

@@ -43,7 +43,7 @@ class ConversionInput {
     if (!is_directory_) {
       tfpp::Loaded loaded = load_path(arguments.path, target_);
       accept(loaded.diagnostics(), arguments.path);
-      needed_ = needed_paths_of_file(arguments.path, loaded.partial(), schemas());
+      needed_ = TreePaths(schemas()).of_file(arguments.path, loaded.partial());
       files_.push_back({.path = filesystem_path(arguments.path).filename().string(),
                         .document = std::move(loaded).partial()});
       return;
@@ -53,7 +53,7 @@ class ConversionInput {
     accept(loaded.diagnostics(), arguments.path);
     files_ = loaded.files();
     if (files_.empty()) throw CommandError(no_module_text(arguments.path));
-    needed_ = needed_paths_of_tree(loaded, schemas());
+    needed_ = TreePaths(schemas()).of(loaded);
     find_unread(loaded);
     for (tfpp::LoadedFile& file : files_)
       file.path = tfpp::PathText(filesystem_path(file.path).lexically_relative(directory));
@@ -90,7 +90,7 @@ class ConversionInput {
   [[nodiscard]] std::string common_directory() const {
     std::ptrdiff_t levels = 0;
     for (const NeededPath& needed : needed_) {
-      const files::path way = needed.relative_to(directory_);
+      const files::path way = path_from(directory_, needed.path);
       if (files::exists(needed.path))
         levels = std::max(levels, std::count(way.begin(), way.end(), ".."));
     }
@@ -102,7 +102,7 @@ class ConversionInput {
  private:
   [[nodiscard]] bool is_in(const std::string& output, const NeededPath& needed) const {
     const files::path there =
-        (files::absolute(filesystem_path(output)) / needed.relative_to(directory_))
+        (files::absolute(filesystem_path(output)) / path_from(directory_, needed.path))
             .lexically_normal();
     if (identity_of(there.string()) == identity_of(files::absolute(needed.path).string()))
       return true;

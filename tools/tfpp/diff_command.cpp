@@ -1,20 +1,17 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "commands.hpp"
 #include "compared_side.hpp"
+#include "diff_report.hpp"
+#include "file_tree.hpp"
 #include "module_tree.hpp"
 #include "moved_comments.hpp"
 #include "needed_files.hpp"
 #include <tfpp/access.hpp>
-#include <tfpp/compare.hpp>
-#include <tfpp/diff.hpp>
-#include <tfpp/edit.hpp>
-#include <tfpp/impl/base/read_file.hpp>
-#include <tfpp/impl/base/shell_word.hpp>
 #include <tfpp/impl/base/system.hpp>
-#include <tfpp/impl/base/text/lines.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/language/diagnostic/printed_text.hpp>
-#include <tfpp/impl/project/save/folder_secrets.hpp>
+#include <tfpp/impl/language/grammar/module_sources.hpp>
+#include <tfpp/impl/project/folder_reader.hpp>
 #include <tfpp/load_directory.hpp>
 
 #include <algorithm>
@@ -33,30 +30,6 @@
 namespace tfpp_command {
 
 namespace {
-
-/// How to compare, and what to hide.
-struct Comparison : tfpp::DiffOptions {
-  bool shows_secrets = false;
-  bool only_addresses = false;
-  /// They say which arguments are sensitive. Unlike `schemas`, they may be ones that were found.
-  const tfpp::Schemas* hiding_schemas = nullptr;
-  /// A path in the directory of the later version. Modules and templates are relative to that.
-  std::string path{};
-  tfpp::detail::FolderSecrets secrets{hiding_schemas};
-  /// Serves only to find out whether missing declarations have hidden a value.
-  tfpp::detail::FolderSecrets declared_secrets{
-      hiding_schemas, tfpp::detail::FolderSecrets::UndeclaredInputs::shown};
-  bool hides_undeclared_inputs = false;
-
-  void expect_shown(const std::vector<std::string>& files) {
-    secrets.expect_shown(files);
-    declared_secrets.expect_shown(files);
-  }
-
-  [[nodiscard]] ErrorText errors() const noexcept {
-    return only_addresses ? ErrorText::only_summary : ErrorText::whole;
-  }
-};
 
 bool is_regular_file(const std::string& path) {
   return tfpp::detail::system::type_of(path) == tfpp::detail::system::FileType::regular;
@@ -85,55 +58,6 @@ std::optional<tfpp::Schemas> found_schemas(const DiffArguments& arguments) {
   return all;
 }
 
-/// The address of a `moved` or an `import` block may have the key of an instance, which is a value.
-std::string without_instance_key(const std::string& address) {
-  if (address.empty()) return "file";
-  const std::size_t key = address.find("[\"");
-  const bool has_key =
-      key != std::string::npos && (address.starts_with("moved.") || address.starts_with("import."));
-  return tfpp::detail::text::printable(has_key ? address.substr(0, key) + "[...]" : address);
-}
-
-/// Returns a line for each block that differs.
-std::string address_lines(const tfpp::Difference& difference) {
-  std::string lines;
-  std::string last;
-  for (const tfpp::Change& change : difference) {
-    std::string_view sign = "~ ";
-    if (change.path.empty() && change.kind == tfpp::ChangeKind::added) sign = "+ ";
-    if (change.path.empty() && change.kind == tfpp::ChangeKind::removed) sign = "- ";
-    std::string line = std::string(sign) + without_instance_key(change.address);
-    if (line != last) lines += line + '\n';
-    last = std::move(line);
-  }
-  return lines;
-}
-
-using tfpp::detail::Report;
-
-/// Returns the report on the changes, which is empty if there are none.
-Report changes_between(const tfpp::Document& before, const tfpp::Document& after,
-                       Comparison& options) {
-  // A comment that has only moved gets a note, and scripts rely on the exit code staying 0.
-  if (equal(before, after, {.comments = false, .schemas = options.schemas}) &&
-      (equal(before, after, options) ||
-       equal(with_comments_on_blocks(before), with_comments_on_blocks(after), options)))
-    return {};
-  if (options.only_addresses) return {{.text = address_lines(diff(before, after, options))}};
-  const auto compare = [&](const tfpp::Document& a, const tfpp::Document& b, bool with_comments) {
-    if (options.shows_secrets)
-      return tfpp::detail::unscreened_changes(a, b, {.with_comments = with_comments}).report;
-    const tfpp::detail::ComparedFiles files{{{&a, &b}}};
-    Report report = options.secrets.report(options.path, files, with_comments);
-    const std::string lines = report_lines(report);
-    if (lines.find(tfpp::detail::hidden_text) != std::string::npos &&
-        lines != report_lines(options.declared_secrets.report(options.path, files, with_comments)))
-      options.hides_undeclared_inputs = true;
-    return report;
-  };
-  return tfpp::detail::with_conformed(before, after, options, compare);
-}
-
 void note_moved_comments(const tfpp::Document& before, const tfpp::Document& after) {
   for (const std::string& note : moved_comments(before, after))
     print_line(std::cerr, "note: " + tfpp::detail::text::printable(note));
@@ -153,76 +77,49 @@ void note_lone_comments(const ComparedSide& side, const ComparedSide& other) {
 /// Returns what the report calls a path that starts at `folder`.
 std::string name_in(const std::string& folder, const std::string& path) {
   using tfpp::detail::filesystem_path;
-  return tfpp::PathText((filesystem_path(folder) / filesystem_path(path)).lexically_normal());
+  std::string name =
+      tfpp::PathText((filesystem_path(folder) / filesystem_path(path)).lexically_normal());
+  if (name.size() > 1 && name.ends_with('/')) name.pop_back();
+  return name;
 }
 
-void add_changes(Report& report, const SeparateFile& before, const SeparateFile& after,
-                 Comparison& options) {
-  // A file that the module does not need may be invalid without harm.
-  if (before.name == after.name && read_text(before.path) == read_text(after.path)) return;
-  const tfpp::Document old_file =
-      valid_file(before.path, {}, options.hiding_schemas, options.errors());
-  const tfpp::Document new_file =
-      valid_file(after.path, {}, options.hiding_schemas, options.errors());
-  add_file_report(report, after.name, changes_between(old_file, new_file, options));
-  if (options.comments && !options.only_addresses && is_native_file(old_file) &&
-      is_native_file(new_file))
-    note_moved_comments(old_file, new_file);
-}
-
-/// Describes a file that only one side has.
-void add_lone_file(Report& report, char sign, const SeparateFile& file) {
-  if (file.is_automatic) {
-    report.push_back({.text = sign + (" file " + tfpp::detail::text::printable(file.name)) + '\n'});
-  } else {
-    print_line(std::cerr, "note: only one side has " + file.path +
-                              ", which Terraform reads only on request; it was not compared");
-  }
-}
-
-/// @param folder What the report calls the directory, or nothing.
-void add_separate_files(Report& report, ComparedSide& before, ComparedSide& after,
-                        const std::string& folder, Comparison& options) {
-  for (ComparedSide* side : {&before, &after})
-    for (auto& [key, files] : side->separate)
-      for (SeparateFile& file : files) file.name = name_in(folder, file.name);
-  for (const auto& entry : after.separate) before.separate.try_emplace(entry.first);
-  for (const auto& [key, old_files] : before.separate) {
-    // A single file stands for a module's configuration only.
-    if (!(before.is_directory && after.is_directory) &&
-        tfpp::file_kind(key) != tfpp::FileKind::configuration)
-      continue;
-    const std::vector<SeparateFile>& new_files = after.separate[key];
-    if (old_files.size() == new_files.size()) {
-      for (std::size_t i = 0; i < old_files.size(); ++i)
-        add_changes(report, old_files[i], new_files[i], options);
-      continue;
-    }
-    for (const SeparateFile& file : old_files) add_lone_file(report, '-', file);
-    for (const SeparateFile& file : new_files) add_lone_file(report, '+', file);
-  }
+/// Returns the settings in a file for `-backend-config`, or nothing if it is another file. Many
+/// files have the word `backend` in their path, and only those of Terraform may be shown.
+std::optional<tfpp::Document> backend_settings(const std::string& name, const std::string& path) {
+  if (!tfpp::detail::is_backend_file(name) || !is_regular_file(path)) return std::nullopt;
+  const tfpp::Syntax syntax = name.ends_with(".json") ? tfpp::Syntax::json : tfpp::Syntax::native;
+  tfpp::Loaded file = tfpp::load_file(path, {.kind = tfpp::FileKind::backend, .syntax = syntax});
+  const auto is_setting = [](const tfpp::ArgumentView& one) {
+    return std::ranges::any_of(tfpp::detail::backend_names, [&](const auto& backend) {
+      return tfpp::grammar::has_word(backend.settings, one.name);
+    });
+  };
+  const auto settings = tfpp::detail::DocumentAccess::header(file.partial()).arguments();
+  if (!file || settings.empty() || !std::ranges::all_of(settings, is_setting)) return std::nullopt;
+  return std::move(file).partial();
 }
 
 /// Returns the sign for each file of a needed path that differs, by its name below that path.
 std::map<std::string, char> differing_files(const NeededPath& needed,
                                             const std::filesystem::path& before,
                                             const std::filesystem::path& after) {
-  const auto text = [](const std::filesystem::path& path, const std::string& name) {
-    return read_text(tfpp::PathText(name.empty() ? path : path / filesystem_path(name)));
+  const auto below = [](const std::filesystem::path& path, const std::string& name) -> std::string {
+    return tfpp::PathText(name.empty() ? path : path / filesystem_path(name));
   };
   std::map<std::string, char> signs;
   for (const std::string& name : files_at(before, needed.pattern)) signs[name] = '-';
   for (const std::string& name : files_at(after, needed.pattern)) {
     if (signs.try_emplace(name, '+').second) continue;
     signs[name] = '~';
-    if (text(before, name) == text(after, name)) signs.erase(name);
+    if (!bytes_differ(below(before, name), below(after, name))) signs.erase(name);
   }
   return signs;
 }
 
 /// Returns whether `path` may be a template that reads other files, as with `${file("a.txt")}`.
 bool reads_files(const std::string& path) {
-  if (!is_regular_file(path)) return false;
+  constexpr std::uintmax_t largest_template = 1U << 24U;
+  if (!is_regular_file(path) || file_size(filesystem_path(path)) > largest_template) return false;
   const std::string text = read_text(path);
   const std::size_t first = std::min(text.find("${"), text.find("%{"));
   return std::ranges::any_of(
@@ -234,27 +131,26 @@ bool reads_files(const std::string& path) {
 class TreeComparison {
  public:
   /// @param options Must outlive this object.
-  TreeComparison(Comparison& options, const std::optional<tfpp::Target>& target)
-      : options_(options), target_(target) {}
+  TreeComparison(const Comparison& options, const std::optional<tfpp::Target>& target)
+      : options_(options), target_(target), report_(options), paths_(options.hiding_schemas) {}
 
-  [[nodiscard]] const Report& report() const noexcept { return report_; }
+  [[nodiscard]] const DiffReport& report() const noexcept { return report_; }
 
-  /// Compares the modules in two directories and below them, by their paths.
+  /// Compares all files below two directories, by their paths.
   void add_trees(const std::string& before, const std::string& after) {
-    std::set<std::string> names;
-    for (const std::string& top : {before, after}) {
-      if (!is_directory_path(top))
-        throw CommandError("--recursive needs two directories, but " + top + " is none");
-      for (const std::string& file : terraform_files(top, /*recursive=*/true)) {
-        const tfpp::detail::FileName name(file);
-        if (name.is_configuration() || tfpp::detail::holds_values(name.kind))
-          names.insert(tfpp::PathText(
-              filesystem_path(file).parent_path().lexically_relative(filesystem_path(top))));
-      }
-    }
-    if (names.empty()) throw CommandError(no_module_text(after));
-    for (const std::string& name : names)
-      add(path_below(before, name), path_below(after, name), name);
+    old_top_ = before;
+    new_top_ = after;
+    old_ = FileTree(before);
+    new_ = FileTree(after);
+    for (const FileTree* const tree : {&old_, &new_})
+      for (const auto& [name, path] : tree->modules) modules_.emplace(name, false);
+    if (modules_.empty()) throw CommandError(no_module_text(after));
+    // A directory that one side lacks waits, because a call may pair it with another.
+    for (const auto& [name, path] : new_.modules)
+      if (old_.modules.contains(name)) add_module_of_trees(name);
+    for (const FileTree::Paths& lone : {new_.modules, old_.modules})
+      for (const auto& [name, path] : lone) add_module_of_trees(name);
+    for_each_change(old_, new_, compared_, [this](const TreeChange& change) { add(change); });
   }
 
   /// @param name What the report calls the module. It is empty for the one that the user has named.
@@ -267,22 +163,7 @@ class TreeComparison {
       print_failure(CommandError(no_module_text(old_path) + recursion_advice(old_path)));
       throw CommandError(no_module_text(new_path) + recursion_advice(new_path));
     }
-    for (const std::string& path : {old_path, new_path}) {
-      if (!name.empty() && !is_directory_path(path)) continue;
-      options_.path = is_directory_path(path) ? path_below(path, "main.tf") : path;
-      options_.secrets.add_module_of(tfpp::detail::filesystem_path(options_.path));
-      options_.declared_secrets.add_module_of(tfpp::detail::filesystem_path(options_.path));
-    }
-    if (before.is_native != after.is_native)
-      move_headings_into_blocks(before.is_native ? before : after);
-    std::vector<std::string> shown = after.whole_files;
-    // A report takes all paths from the later directory, so it would miss what the earlier reads.
-    if (before.needed.empty())
-      shown.insert(shown.end(), before.whole_files.begin(), before.whole_files.end());
-    options_.expect_shown(shown);
-    add_configuration(changes_between(before.configuration, after.configuration, options_), name);
-    options_.expect_shown({});
-    add_separate_files(report_, before, after, name, options_);
+    const auto renames = renamed_modules(before, after);
     if (options_.comments && !options_.only_addresses && before.is_native && after.is_native)
       note_moved_comments(before.configuration, after.configuration);
     if (options_.comments && before.is_directory && after.is_directory && before.has_files &&
@@ -290,32 +171,144 @@ class TreeComparison {
       note_lone_comments(before, after);
       note_lone_comments(after, before);
     }
+    std::string place;
+    for (const auto& [path, one] : {std::pair(old_path, &before), std::pair(new_path, &after)}) {
+      if (!name.empty() && !is_directory_path(path)) continue;
+      place = one->is_directory ? path_below(path, "main.tf") : path;
+      // A report takes all paths from the later directory, so it would miss what the earlier reads.
+      const bool is_known = one->is_whole && (one == &after || before.needed.empty());
+      report_.add_module(place, is_known ? one->files : std::vector<std::string>());
+      for (const std::string& file : one->files)
+        compared_.insert(name_in(name, file.substr(file.rfind('/') + 1)));
+    }
+    report_.add_changes("~ directory", name,
+                        {std::move(before.configuration), std::move(after.configuration), place});
+    add_separate_files(before, after, name, place);
     // The root's list has the paths of all modules below it, as Terraform resolves them.
     if (is_called) return;
-    if (before.is_directory && after.is_directory) add_lock_file(old_path, new_path, name);
+    if (old_top_.empty() && before.is_directory && after.is_directory)
+      add_lock_file(old_path, new_path, name);
     for (const ComparedSide* one : {&before, &after})
       for (const NeededPath& needed : one->needed) add_needed(needed, *one, before, after, name);
+    for (const auto& [from, to] : renames) add_rename(from, to);
   }
 
  private:
   /// A module that one side lacks counts as empty there.
-  [[nodiscard]] ComparedSide side(const std::string& path, const std::string& name) const {
+  [[nodiscard]] ComparedSide side(const std::string& path, const std::string& name) {
     if (!name.empty() && !is_directory_path(path))
       return {.is_directory = true, .has_files = false, .directory = path};
-    return side_at(path, target_, options_.hiding_schemas, options_.errors());
+    return side_at(path, target_, paths_, options_.errors());
   }
 
-  void add_configuration(Report changes, const std::string& name) {
-    const std::size_t first = report_.size();
-    if (name.empty()) {
-      for (tfpp::detail::ReportedFile& file : changes) report_.push_back(std::move(file));
+  void add_module_of_trees(const std::string& name) {
+    const auto path_in = [&](const FileTree& tree, const std::string& top) {
+      if (tree.modules.contains(name)) return tree.modules.at(name);
+      return name == "." ? top : path_below(top, name);
+    };
+    const std::string before = path_in(old_, old_top_);
+    const std::string after = path_in(new_, new_top_);
+    const bool is_configured = (old_.modules.contains(name) && old_.configured.contains(before)) ||
+                               new_.configured.contains(after);
+    if (!is_configured && !(old_.has_directory(name) && new_.has_directory(name))) return;
+    if (std::exchange(modules_[name], true)) return;
+    report_.continue_at(name);
+    add(before, after, name);
+  }
+
+  /// Returns the old and the new name of each directory that a call has had as its source.
+  [[nodiscard]] std::multimap<std::string, std::string> renamed_modules(
+      const ComparedSide& before, const ComparedSide& after) const {
+    const auto name_of = [](const tfpp::BlockView& call, const ComparedSide& caller,
+                            const std::string& top) -> std::string {
+      const std::string source = call.argument("source").try_as<std::string>().value_or("");
+      if (!tfpp::detail::is_local_source(source)) return {};
+      return name_in({}, tfpp::PathText(path_from(
+                             top, filesystem_path(caller.directory) / filesystem_path(source))));
+    };
+    std::multimap<std::string, std::string> renames;
+    if (old_top_.empty()) return renames;
+    for (const tfpp::BlockView& call : after.configuration.blocks("module")) {
+      const tfpp::BlockView old_call = before.configuration.find(call.address());
+      if (old_call.exists())
+        renames.emplace(name_of(old_call, before, old_top_), name_of(call, after, new_top_));
+    }
+    return renames;
+  }
+
+  void add_rename(const std::string& from, const std::string& to) {
+    if (!old_.modules.contains(from) || new_.modules.contains(from) || modules_[from] ||
+        !new_.modules.contains(to) || old_.modules.contains(to) || modules_[to])
       return;
+    old_.rename(from, to, new_);
+    report_.continue_at(to);
+    report_.add_line("~ directory", tfpp::detail::joined({to, " (renamed from ", from, ")"}));
+    add_module_of_trees(to);
+  }
+
+  void add(const TreeChange& change) {
+    const auto& [sign, name, is_directory] = change;
+    const std::string start = sign + std::string(is_directory ? " directory" : " file");
+    report_.continue_at(is_directory ? name : name_in(name, ".."));
+    if (sign != '-' && !is_directory) {
+      const std::string& path = new_.files.at(name);
+      auto before = sign == '+' ? tfpp::detail::DocumentAccess::make(tfpp::FileKind::backend)
+                                : backend_settings(name, old_.files.at(name));
+      if (auto after = backend_settings(name, path); before && after)
+        return report_.add_changes(start, name, {*std::move(before), *std::move(after), path});
     }
-    add_file_report(report_, name, std::move(changes));
-    for (std::size_t i = first; i < report_.size(); ++i) {
-      report_[i].heading = "~ directory " + tfpp::detail::text::printable(name) + '\n';
-      report_[i].is_directory = true;
+    report_.add_line(start, name);
+  }
+
+  /// @param folder What the report calls the directory, or nothing.
+  /// @param place See `DiffReport::Versions::path`.
+  void add_separate_files(ComparedSide& before, ComparedSide& after, const std::string& folder,
+                          const std::string& place) {
+    for (ComparedSide* side : {&before, &after})
+      for (auto& [key, files] : side->separate)
+        for (SeparateFile& file : files) file.name = name_in(folder, file.name);
+    for (const auto& entry : after.separate) before.separate.try_emplace(entry.first);
+    for (const auto& [key, old_files] : before.separate) {
+      // A single file stands for a module's configuration only.
+      if (!(before.is_directory && after.is_directory) &&
+          tfpp::file_kind(key) != tfpp::FileKind::configuration)
+        continue;
+      const std::vector<SeparateFile>& new_files = after.separate[key];
+      if (old_files.size() == new_files.size()) {
+        for (std::size_t i = 0; i < old_files.size(); ++i)
+          add_changes(old_files[i], new_files[i], place);
+        continue;
+      }
+      for (const SeparateFile& file : old_files) add_lone_file("- file", file, old_);
+      for (const SeparateFile& file : new_files) add_lone_file("+ file", file, new_);
     }
+  }
+
+  void add_changes(const SeparateFile& before, const SeparateFile& after,
+                   const std::string& place) {
+    // The directory `tests` may be compared both by itself and with its module.
+    if (!compared_.insert(after.name).second) return;
+    compared_.insert(before.name);
+    // A file that the module does not need may be invalid without harm.
+    if (before.name == after.name && !bytes_differ(before.path, after.path)) return;
+    auto old_file = backend_settings(before.name, before.path);
+    auto new_file = backend_settings(after.name, after.path);
+    if (!old_file || !new_file) {
+      old_file = valid_file(before.path, {}, options_.hiding_schemas, options_.errors());
+      new_file = valid_file(after.path, {}, options_.hiding_schemas, options_.errors());
+    }
+    if (options_.comments && !options_.only_addresses && is_native_file(*old_file) &&
+        is_native_file(*new_file))
+      note_moved_comments(*old_file, *new_file);
+    report_.add_changes("~ file", after.name, {*std::move(old_file), *std::move(new_file), place});
+  }
+
+  /// Describes a file that only one side has, unless `add_trees` finds it in `tree`.
+  void add_lone_file(const std::string& start, const SeparateFile& file, const FileTree& tree) {
+    if (tree.files.contains(file.name)) return;
+    if (file.is_automatic) return report_.add_line(start, file.name);
+    print_line(std::cerr, "note: only one side has " + file.path +
+                              ", which Terraform reads only on request; it was not compared");
   }
 
   /// A converted or generated directory has none, so only two lock files are compared.
@@ -326,13 +319,17 @@ class TreeComparison {
     const std::string new_file = path_below(after, name);
     if (is_regular_file(old_file) && is_regular_file(new_file) &&
         read_text(old_file) != read_text(new_file) && files_.insert(identity_of(new_file)).second)
-      report_.push_back(
-          {.text = "~ file " + tfpp::detail::text::printable(name_in(folder, name)) + '\n'});
+      report_.add_line("~ file", name_in(folder, name));
   }
 
   void add_needed(const NeededPath& needed, const ComparedSide& owner, const ComparedSide& before,
                   const ComparedSide& after, const std::string& folder) {
-    const std::string relative = tfpp::PathText(needed.relative_to(owner.directory));
+    const std::string relative = tfpp::PathText(path_from(owner.directory, needed.path));
+    const std::string in_tree = name_in(folder, relative);
+    const bool is_module = needed.is_module && needed.pattern.empty();
+    if (is_module ? modules_.contains(in_tree)
+                  : old_.searched.contains(in_tree) || new_.searched.contains(in_tree))
+      return;
     const std::string old_path = tfpp::detail::ModuleFolders::path_of(before.directory, relative);
     const std::string new_path = tfpp::detail::ModuleFolders::path_of(after.directory, relative);
     // What both sides share cannot differ.
@@ -341,9 +338,8 @@ class TreeComparison {
       return;
     // A path is the value of an argument.
     const std::string place = "named in " + needed.place;
-    const std::string name = options_.only_addresses ? place : name_in(folder, relative);
-    if (needed.is_module && needed.pattern.empty())
-      return add(old_path, new_path, name, /*is_called=*/true);
+    const std::string name = options_.only_addresses ? place : in_tree;
+    if (is_module) return add(old_path, new_path, name, /*is_called=*/true);
     if (needed.pattern.empty() && (reads_files(old_path) || reads_files(new_path)))
       add_needed({filesystem_path(owner.directory), false, needed.place, "*"}, owner, before, after,
                  folder);
@@ -369,13 +365,23 @@ class TreeComparison {
         continue;
       const std::string shown =
           file.empty() || options_.only_addresses ? name : name_in(name, file);
-      report_.push_back({.text = sign + (" file " + tfpp::detail::text::printable(shown)) + '\n'});
+      report_.add_line(sign + std::string(" file"), shown);
     }
   }
 
-  Comparison& options_;
+  const Comparison& options_;
   std::optional<tfpp::Target> target_;
-  Report report_{};
+  DiffReport report_;
+  TreePaths paths_;
+  /// The two trees. They stay empty without `add_trees`.
+  std::string old_top_{};
+  std::string new_top_{};
+  FileTree old_{};
+  FileTree new_{};
+  /// Says of each of their modules whether it has been compared.
+  std::map<std::string, bool> modules_{};
+  /// The names of the files that have been compared by their meaning.
+  FileTree::Names compared_{};
   /// The pairs of modules, and the needed paths with their patterns, that have been compared.
   std::set<std::string> seen_{};
   std::set<std::tuple<std::string, std::string, bool>> needed_{};
@@ -393,28 +399,18 @@ Exit diff(const DiffArguments& arguments) {
   const tfpp::Schemas* const given = arguments.schemas.empty() ? nullptr : &schemas;
   const std::optional<tfpp::Schemas> found =
       given == nullptr && !arguments.only_addresses ? found_schemas(arguments) : std::nullopt;
-  Comparison options{{.comments = !arguments.without_comments, .schemas = given},
-                     arguments.shows_sensitive,
-                     arguments.only_addresses,
-                     found ? &*found : given};
-  if (found) {
-    options.secrets.keep_guesses();
-    options.declared_secrets.keep_guesses();
-  }
+  const Comparison options{{.comments = !arguments.without_comments, .schemas = given},
+                           arguments.shows_sensitive,
+                           arguments.only_addresses,
+                           found ? &*found : given};
   TreeComparison trees(options, target);
   if (arguments.recursive) {
     trees.add_trees(arguments.before, arguments.after);
   } else {
     trees.add(arguments.before, arguments.after, {});
   }
-  const Report& report = trees.report();
-  print_changes(std::cout, report_lines(report));
-  if (options.hides_undeclared_inputs) {
-    print_line(
-        std::cerr,
-        "note: some values are hidden because a module, or a variable's declaration, is missing. "
-        "The variables that receive them may be sensitive. To see them, add --show-sensitive.");
-  }
+  const std::string report = trees.report().finish();
+  print_changes(std::cout, report);
   return report.empty() ? Exit::clean : Exit::found;
 }
 

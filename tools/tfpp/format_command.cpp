@@ -29,6 +29,11 @@ std::vector<std::string> files_of(const FormatArguments& arguments) {
     for (std::string& file : configuration_files(path, arguments.recursive))
       out.push_back(std::move(file));
   }
+  if (out.empty() && (arguments.check || arguments.diff)) {
+    const std::string& first = arguments.paths.front();
+    throw CommandError(no_module_text(first) +
+                       (arguments.recursive ? "" : recursion_advice(first)));
+  }
   return out;
 }
 

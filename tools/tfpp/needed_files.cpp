@@ -52,7 +52,10 @@ class PathSearch {
     return *this;
   }
 
-  [[nodiscard]] std::vector<NeededPath> run() && {
+  [[nodiscard]] bool depends_on_root() const noexcept { return depends_on_root_; }
+
+  /// Call it only once.
+  [[nodiscard]] std::vector<NeededPath> run() {
     for (const tfpp::LoadedFile& file : module_.files()) {
       file_ = &file;
       places_.reset();
@@ -193,6 +196,7 @@ class PathSearch {
     if (text.empty() || text[0] == '~' || tfpp::detail::filesystem_path(text).has_root_path())
       return;
     const std::string& start = use == Use::call || text[0] == module_mark ? module_.path() : root_;
+    depends_on_root_ = depends_on_root_ || &start == &root_;
     if (text[0] == module_mark || text[0] == root_mark) text[0] = '.';
     const std::size_t star = text.find('*');
     const std::size_t known = star == std::string::npos ? text.size() : text.rfind('/', star) + 1;
@@ -253,6 +257,7 @@ class PathSearch {
   bool is_command_ = false;
   /// Whether a part of the current path comes from a local value.
   bool reads_local_ = false;
+  bool depends_on_root_ = false;
   std::map<std::pair<std::filesystem::path, std::string>, bool> present_{};
   std::set<std::tuple<std::filesystem::path, std::string, Use>> seen_{};
   std::vector<NeededPath> found_{};
@@ -260,7 +265,7 @@ class PathSearch {
 
 }  // namespace
 
-std::filesystem::path NeededPath::relative_to(const std::string& directory) const {
+std::filesystem::path path_from(const std::string& directory, const std::filesystem::path& path) {
   const auto full = [](const std::filesystem::path& one) {
     return std::filesystem::absolute("." / one).lexically_normal();
   };
@@ -268,11 +273,11 @@ std::filesystem::path NeededPath::relative_to(const std::string& directory) cons
 }
 
 bool NeededPath::is_unknown(const std::string& directory) const {
-  return pattern.starts_with('*') && pattern.ends_with('*') && relative_to(directory) == ".";
+  return pattern.starts_with('*') && pattern.ends_with('*') && path_from(directory, path) == ".";
 }
 
 std::string NeededPath::description(const std::string& directory) const {
-  const std::filesystem::path relative = relative_to(directory);
+  const std::filesystem::path relative = path_from(directory, path);
   if (is_unknown(directory)) return "a computed path (" + place + ')';
   const std::string name = tfpp::PathText(
       pattern.empty() ? relative
@@ -297,19 +302,29 @@ std::vector<NeededPath> needed_paths(const tfpp::LoadedDirectory& module, const 
 }
 
 std::vector<NeededPath> paths_in_use(const tfpp::LoadedDirectory& module, const std::string& root) {
-  return std::move(PathSearch(module, root, nullptr).deployed()).run();
+  return PathSearch(module, root, nullptr).deployed().run();
 }
 
-std::vector<NeededPath> needed_paths_of_tree(const tfpp::LoadedDirectory& root,
-                                             const tfpp::Schemas* schemas) {
+const std::vector<NeededPath>& TreePaths::of_called(const std::string& path,
+                                                    const std::string& root) {
+  const auto [known, is_new] = called_.try_emplace(path);
+  auto& [paths, module] = known->second;
+  if (is_new) module = tfpp::load_directory(path);
+  if (!module) return paths;
+  PathSearch search(*module, root, schemas_);
+  paths = search.run();
+  if (!search.depends_on_root()) module.reset();
+  return paths;
+}
+
+std::vector<NeededPath> TreePaths::of(const tfpp::LoadedDirectory& root) {
   const std::string top = ModuleFolders::identity_of(root.path());
   std::map<std::string, std::string> paths;
   std::vector<NeededPath> all;
   tfpp::detail::CallGraph().add_from(top, [&](const std::string& module) {
     tfpp::detail::CallGraph::Modules called;
-    for (NeededPath& needed : module == top ? needed_paths(root, {}, schemas)
-                                            : needed_paths(tfpp::load_directory(paths.at(module)),
-                                                           root.path(), schemas)) {
+    for (NeededPath needed : module == top ? needed_paths(root, {}, schemas_)
+                                           : of_called(paths.at(module), root.path())) {
       if (const std::string path = tfpp::PathText(needed.path);
           needed.is_module && needed.pattern.empty())
         called.insert(paths.try_emplace(ModuleFolders::identity_of(path), path).first->first);
@@ -325,13 +340,11 @@ std::vector<NeededPath> needed_paths_of_tree(const tfpp::LoadedDirectory& root,
   return all;
 }
 
-std::vector<NeededPath> needed_paths_of_file(const std::string& path,
-                                             const tfpp::Document& document,
-                                             const tfpp::Schemas* schemas) {
-  return needed_paths_of_tree(
-      tfpp::LoadedDirectory(folder_of_file(path), document,
-                            {{.path = load_options(path, {}).name, .document = document}}, {}),
-      schemas);
+std::vector<NeededPath> TreePaths::of_file(const std::string& path,
+                                           const tfpp::Document& document) {
+  return of(tfpp::LoadedDirectory(folder_of_file(path), document,
+                                  {{.path = load_options(path, {}).name, .document = document}},
+                                  {}));
 }
 
 std::string folder_of_file(const std::string& path) {

@@ -5,6 +5,8 @@
 #include <tfpp/schema.hpp>
 
 #include <filesystem>
+#include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -28,13 +30,15 @@ struct NeededPath {
   /// Whether `fileset` lists it, so that a file counts by being there.
   bool is_listed = false;
 
-  /// Returns `path` as seen from a module's directory.
-  [[nodiscard]] std::filesystem::path relative_to(const std::string& directory) const;
   /// Returns whether the path may be anything, as in `file(var.path)`.
   [[nodiscard]] bool is_unknown(const std::string& directory) const;
   /// Returns text such as `module ../network (main.tf:3)` or `motd.tftpl (main.tf:9)`.
   [[nodiscard]] std::string description(const std::string& directory) const;
 };
+
+/// Returns `path` as seen from `directory`.
+[[nodiscard]] std::filesystem::path path_from(const std::string& directory,
+                                              const std::filesystem::path& path);
 
 /// Returns the files that the `path` and `pattern` of a `NeededPath` stand for, relative to `path`.
 /// If that is a file, its name is empty.
@@ -58,14 +62,33 @@ struct NeededPath {
 [[nodiscard]] std::vector<NeededPath> paths_in_use(const tfpp::LoadedDirectory& module,
                                                    const std::string& root);
 
-/// Returns the `needed_paths` of `root`, and of the local modules below it.
-[[nodiscard]] std::vector<NeededPath> needed_paths_of_tree(const tfpp::LoadedDirectory& root,
-                                                           const tfpp::Schemas* schemas);
+/// Finds the paths that root modules need, and loads each module that they call only once.
+class TreePaths {
+ public:
+  /// @param schemas They tell which arguments are secret, and may be null.
+  explicit TreePaths(const tfpp::Schemas* schemas) noexcept : schemas_(schemas) {}
 
-/// Likewise, for the single file that was loaded from `path`.
-[[nodiscard]] std::vector<NeededPath> needed_paths_of_file(const std::string& path,
-                                                           const tfpp::Document& document,
-                                                           const tfpp::Schemas* schemas);
+  [[nodiscard]] const tfpp::Schemas* schemas() const noexcept { return schemas_; }
+
+  /// Returns the `needed_paths` of `root`, and of the local modules below it.
+  [[nodiscard]] std::vector<NeededPath> of(const tfpp::LoadedDirectory& root);
+
+  /// Likewise, for the single file that was loaded from `path`.
+  [[nodiscard]] std::vector<NeededPath> of_file(const std::string& path,
+                                                const tfpp::Document& document);
+
+ private:
+  struct Called {
+    std::vector<NeededPath> paths{};
+    /// It is kept only if its paths depend on the root.
+    std::optional<tfpp::LoadedDirectory> module{};
+  };
+
+  const std::vector<NeededPath>& of_called(const std::string& path, const std::string& root);
+
+  const tfpp::Schemas* schemas_;
+  std::map<std::string, Called> called_{};
+};
 
 /// Returns the directory of a file, which is `.` for a bare name or for standard input.
 [[nodiscard]] std::string folder_of_file(const std::string& path);

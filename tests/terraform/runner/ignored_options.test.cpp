@@ -41,6 +41,19 @@ Root root_with(const std::string& path, int input) {
 
 BOOST_FIXTURE_TEST_SUITE(ignored_options, Folder, *tfpp_test::needs_terraform())
 
+BOOST_AUTO_TEST_CASE(a_diagnostic_quotes_no_given_credential) {
+  top.write({{"main.tf",
+              "variable db_password {}\nvariable size {}\n"
+              "output a { value = tonumber(var.db_password) }\n"
+              "output b { value = tonumber(var.size) }\n"}});
+  for (const char* secret : {"hunter", "hunter\"2\n"}) {
+    const std::string text =
+        directory.plan({.variables = {{"db_password", secret}, {"size", "large"}}, .run = run})
+            .diagnostics.text();
+    BOOST_TEST((text.contains("\"large\"") && !text.contains("hunter")), text);
+  }
+}
+
 BOOST_AUTO_TEST_CASE(a_misspelled_variable_fails_but_a_variable_file_may_have_others) {
   top.write({{"main.tf", "variable env { default = 1 }\nresource terraform_data a {}"},
              {"more.tfvars", "evn = 2"}});

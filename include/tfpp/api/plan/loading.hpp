@@ -12,7 +12,7 @@ namespace tfpp {
 /// from a file or a string. Other input gives a result that converts to `false` and has
 /// diagnostics.
 ///
-///     load_plan("plan.json").find("aws_instance.web")->after["ami"].as_string()
+///     load_plan("tfplan.json").find("aws_instance.web")->after["ami"].as_string()
 ///     parse_state(text).outputs.at("ip").value.as_string()
 ///
 /// @{

@@ -24,8 +24,9 @@ struct OfflineOptions {
   /// The value of `terraform.workspace`. A name that Terraform refuses fails the plan.
   std::string workspace = "default";
   /// For a document, the directory in which it is saved: that of its local and installed modules,
-  /// and of the files that it reads. Other configuration files there are not read. For a project or
-  /// a root, the folder in which the project is saved, which has the installed modules.
+  /// of the files that it reads, and of `terraform.tfvars` and `*.auto.tfvars`. Other configuration
+  /// files there are not read. For a project or a root, the folder in which the project is saved,
+  /// which has the installed modules.
   std::string directory{};
   /// Whether to go on, with a warning, where Terraform stops only because the state is empty: at a
   /// `count`, `for_each` or `import` that needs a value of a new resource. The plan leaves out the

@@ -20,7 +20,7 @@
 /// `json` member holds Terraform's original output, including the parts that have no member of
 /// their own.
 ///
-///     const Plan plan = load_plan("plan.json");
+///     const Plan plan = load_plan("tfplan.json");
 ///     if (!plan) std::cerr << plan.diagnostics;
 ///     if (const ResourceChange* web = plan.find("aws_instance.web")) std::cout << *web;
 ///

@@ -40,6 +40,11 @@ inline ReportedChanges changes_between(const ComparedFolder& before, const Compa
                                        DiffOptions options) {
   options.schemas = before.assembly.schemas_for(after.assembly.schemas_for(options.schemas.get()));
   SecretIndex index;
+  // The configuration may have a copy of a secret in these files.
+  for (const ComparedFolder* const side : {&before, &after})
+    for (const auto& [name, text] : side->others)
+      if (holds_values(file_kind(name)))
+        index.add_unshown(load(text, {.name = name}).partial(), {});
   const auto compare = [&](const Document& a, const Document& b, bool with_comments) {
     index.forget_shown();
     index.add(a);

@@ -233,7 +233,7 @@ BOOST_AUTO_TEST_CASE(a_shared_change_quotes_no_hidden_value) {
                 (has_own_values ? std::string("-") + name : "") + "\" }\n";
       return *load(text, {.name = "main.tf"});
     };
-    const std::string text = diff(version("pear"), version("plum")).text();
+    const std::string text = diff(version("pear17"), version("plum42")).text();
     BOOST_TEST(text.find(" in 12 blocks") != std::string::npos, text);
     BOOST_TEST(text.find("plum") == std::string::npos, text);
   }

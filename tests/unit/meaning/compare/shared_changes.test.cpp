@@ -149,12 +149,12 @@ BOOST_AUTO_TEST_CASE(added_and_removed_blocks_are_shared_within_their_type) {
                               "+ t.r0 (also has shared arguments)\n    + b: 0\n"));
 }
 
-BOOST_AUTO_TEST_CASE(the_moved_blocks_of_many_renames_share_a_list) {
+BOOST_AUTO_TEST_CASE(the_moved_blocks_of_many_renames_are_left_out) {
   const std::string found =
       report(repeated(10, "resource t a_# {}"),
              repeated(10, "resource t b_# {}\nmoved {\nfrom = t.a_#\nto = t.b_#\n}"));
-  BOOST_TEST((has(found, "renamed; has a moved block:") && has(found, "moved.t.a_9")), found);
-  BOOST_TEST(detail::text::lines_of(found).size() <= 8U, found);
+  BOOST_TEST((has(found, "renamed; has a moved block:") && !has(found, "moved.t.")), found);
+  BOOST_TEST(detail::text::lines_of(found).size() == 4U, found);
 }
 
 BOOST_AUTO_TEST_CASE(local_values_share_changes_too) {

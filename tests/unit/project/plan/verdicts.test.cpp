@@ -4,6 +4,7 @@
 #include "support/sanitized.hpp"
 #include "support/written.hpp"
 #include <tfpp/check.hpp>
+#include <tfpp/project.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>
@@ -337,6 +338,24 @@ BOOST_AUTO_TEST_CASE(a_document_finds_modules_and_files_in_its_directory) {
   };
   BOOST_TEST(creates(plan("v"), "module.m.terraform_data.a", with("input", "yes")));
   BOOST_TEST(has_diagnostic(plan("w"), "unknown-module-argument"));
+}
+
+BOOST_AUTO_TEST_CASE(a_directory_gives_its_automatic_variable_files) {
+  const tfpp_test::ScratchDirectory folder;
+  folder.write({{"a/terraform.tfvars", "port = 22\nname = \"x\"\nother = 1"},
+                {"a/b.auto.tfvars.json", R"({"name": "late"})"},
+                {"a/prod.tfvars", "port = 23"}});
+  const Document doc = Document().add(
+      Variable("port").default_(443), Variable("name").default_("a"),
+      Resource("terraform_data", "a").set("input", tmpl("{}:{}", var("name"), var("port"))));
+  const std::string directory = (folder.path() / "a").string();
+  const Plan plan = plan_offline(doc, {.directory = directory});
+  BOOST_TEST(creates(plan, "terraform_data.a", with("input", "late:22")));
+  BOOST_TEST(plan.diagnostics.text() == "");
+  BOOST_TEST(creates(plan_offline(doc, {.variables = {{"port", 1}}, .directory = directory}),
+                     "terraform_data.a", with("input", "late:1")));
+  BOOST_TEST(creates(plan_offline(Root("a").add(doc), {.directory = folder.path().string()}),
+                     "terraform_data.a", with("input", "late:22")));
 }
 
 BOOST_AUTO_TEST_CASE(fileset_names_a_broken_link, *tfpp_test::needs_posix("symbolic links")) {

@@ -50,7 +50,7 @@ class Headings {
 };
 
 /// Returns a copy of `document` that has its `headings` inside their blocks. It is only for
-/// writing.
+/// writing and comparing.
 inline Document with_headings_in_blocks(const Document& document, const Headings& headings) {
   Document out = DocumentAccess::make(document.kind());
   DocumentAccess::source(out) = DocumentAccess::source(document);

@@ -90,6 +90,14 @@ class DirectoryLoader {
   /// Combines the files into the module at `path`.
   LoadedDirectory finish(std::string path) && { return result(std::move(path), assembled()); }
 
+  /// Combines files that are loaded already.
+  static LoadedDirectory combined(std::string path, std::vector<LoadedFile> files) {
+    const LoadOptions options;
+    DirectoryLoader loader(options);
+    loader.files_ = std::move(files);
+    return std::move(loader).finish(std::move(path));
+  }
+
   /// Like `finish` followed by `with_schemas`.
   /// @pre `is_native()`
   LoadedDirectory finish_with_schemas(std::string path) && {

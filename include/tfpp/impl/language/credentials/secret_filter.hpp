@@ -37,6 +37,18 @@ class SecretFilter {
            text.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ_") == std::string_view::npos;
   }
 
+  /// Returns whether a secret is so unlike a word or a name that any equal text is a copy of it.
+  /// @param is_whole False for a part of a string, which is often plain text such as `https://`.
+  static bool is_distinctive(std::string_view secret, bool is_whole) noexcept {
+    if (secret.ends_with('\n')) secret.remove_suffix(1);
+    constexpr std::string_view digits = "0123456789";
+    constexpr std::size_t none = std::string_view::npos;
+    return secret.size() >= shortest_part && !is_like_name(secret) &&
+           (is_whole ||
+            (secret.find_first_of(" \n-_.:/") == none && secret.find_first_of(digits) != none &&
+             secret.find_first_not_of(digits) != none));
+  }
+
   /// Replaces the escapes of JSON and of templates.
   static std::string unescaped(std::string_view text) {
     std::string plain;
@@ -58,12 +70,23 @@ class SecretFilter {
     if (secret.empty()) return;
     wholes_.insert(secret.substr(0, longest));
     const std::string_view start = secret.substr(0, longest_start);
-    if (secret.size() < shortest_part || starts_with_secret(start)) return;
+    if (secret.size() < shortest_part || !secret_at_start(start).empty()) return;
     // No start begins with another one, so a single lookup decides each position.
     auto next = starts_.lower_bound(start);
     while (next != starts_.end() && next->starts_with(start)) next = starts_.erase(next);
     starts_.insert(start);
     is_first_byte_[static_cast<unsigned char>(start[0])] = true;
+  }
+
+  /// Adds those secrets of `other` that `text` contains, with or without escapes.
+  void add_found(const SecretFilter& other, std::string_view text) {
+    for (std::size_t at = 0; at < text.size(); ++at) add(other.secret_at_start(text.substr(at)));
+    if (!text.contains('\\') && !text.contains("$${") && !text.contains("%%{")) return;
+    // JSON inside an expression is escaped twice.
+    const std::string plain = unescaped(text);
+    for (const std::string& form : {plain, unescaped(plain)})
+      for (std::size_t at = 0; at < form.size(); ++at)
+        add(other.secret_at_start(std::string_view(form).substr(at)));
   }
 
   /// Returns a filter for the secrets of both.
@@ -84,11 +107,8 @@ class SecretFilter {
   /// Returns whether `text` is or contains one of the secrets. Call it with a whole value, before
   /// that is escaped or cut.
   [[nodiscard]] bool has_copy(std::string_view text) const {
-    for (std::size_t at = 0; !starts_.empty() && at < text.size(); ++at) {
-      if (is_first_byte_[static_cast<unsigned char>(text[at])] &&
-          starts_with_secret(text.substr(at, longest_start)))
-        return true;
-    }
+    for (std::size_t at = 0; !starts_.empty() && at < text.size(); ++at)
+      if (!secret_at_start(text.substr(at)).empty()) return true;
     return is_copy(text);
   }
 
@@ -106,9 +126,13 @@ class SecretFilter {
  private:
   static constexpr std::size_t longest_start = 32;
 
-  [[nodiscard]] bool starts_with_secret(std::string_view text) const {
-    auto next = starts_.upper_bound(text);
-    return next != starts_.begin() && text.starts_with(*--next);
+  /// Returns the one of `starts_` that `text` begins with, or nothing.
+  /// @pre `text` is not empty.
+  [[nodiscard]] std::string_view secret_at_start(std::string_view text) const {
+    if (!is_first_byte_[static_cast<unsigned char>(text[0])]) return {};
+    auto next = starts_.upper_bound(text.substr(0, longest_start));
+    if (next == starts_.begin() || !text.starts_with(*--next)) return {};
+    return *next;
   }
 
   [[nodiscard]] bool ends_with_cut_copy(std::string_view text) const {

@@ -10,7 +10,6 @@
 #include <tfpp/impl/meaning/compare/secret_reads.hpp>
 #include <tfpp/impl/meaning/secrets/compared_secrets.hpp>
 
-#include <memory>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -47,10 +46,7 @@ TFPP_INLINE ReportedChanges screened_changes(const ComparedFiles& compared,
       changes.push_back(std::move(one));
   }
   if (changes.empty()) return {};
-  const auto hidden = std::make_shared<const SecretFilter>(secrets.changed_texts(secret));
-  Report report = ModuleReport::of(compared, std::move(secret), options);
-  for (ReportedFile& file : report) file.hidden = hidden;
-  return {std::move(changes), std::move(report)};
+  return {std::move(changes), ModuleReport::of(compared, std::move(secret), options)};
 }
 
 TFPP_INLINE ReportedChanges screened_changes(const Document& before, const Document& after,
@@ -71,8 +67,7 @@ TFPP_INLINE void add_file_report(Report& all, std::string_view name, Report own)
                    .heading = joined({"~ file ", text::printable(name), "\n"}),
                    .indentation = ReportSections::indentation,
                    .replaces_file_line = true,
-                   .sections = std::move(file.sections),
-                   .hidden = file.hidden});
+                   .sections = std::move(file.sections)});
     for (const std::string_view line : text::lines_of(file.text))
       if (line != "~ file\n") all.back().text.append(ReportSections::indentation, ' ').append(line);
   }

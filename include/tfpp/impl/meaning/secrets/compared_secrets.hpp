@@ -24,7 +24,8 @@ class ComparedSecrets {
     secret.reads_secret = [&index, harmless = SecretGraph::Harmless()](const auto& name) mutable {
       return index.all().reads_secret(name, harmless);
     };
-    if (secret.nodes.empty() && secret.texts.empty()) return secret;
+    const SecretFilter& spreading = index.all().graph().spreading_texts();
+    if (secret.nodes.empty() && secret.texts.empty() && spreading.empty()) return secret;
     for (const Versions& file : files_) {
       add_items(*file.before, before_);
       add_items(*file.after, after_);
@@ -42,23 +43,10 @@ class ComparedSecrets {
       } else {
         FilteredValues::hide_copies_within(items, secret);
       }
+      if (spreading.empty()) continue;
+      for (const NodeRef item : items) FilteredValues::hide_copies_of(spreading, item, secret);
     }
     return secret;
-  }
-
-  /// Returns the secrets that a block has in only one version, so that a report has them.
-  /// @param secret The result of `nodes`.
-  [[nodiscard]] SecretFilter changed_texts(const SecretNodes& secret) const {
-    LeanMap<std::pair<std::string_view, std::string_view>, int> balance;
-    for (const Items* const version : {&before_, &after_})
-      for (const auto& [address, item] : *version)
-        for (auto at = secret.texts.lower_bound(item);
-             at != secret.texts.end() && item.contains(at->first); ++at)
-          balance[{address, at->second}] += version == &before_ ? 1 : -1;
-    SecretFilter changed;
-    for (const auto& [text, difference] : balance)
-      if (difference != 0) changed.add(text.second);
-    return changed;
   }
 
  private:

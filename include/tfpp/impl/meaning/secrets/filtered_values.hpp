@@ -32,6 +32,17 @@ class FilteredValues {
     for (const NodeRef item : items) values.add(item);
   }
 
+  /// Hides the copies of `texts` in a block or a value. Takes linear time in its size.
+  static void hide_copies_of(const SecretFilter& texts, NodeRef item, SecretNodes& secret) {
+    SecretFilter found;
+    for_each_value(item, [&](ValueRef value) {
+      for (const auto [key, member] : value.members()) found.add_found(texts, key.text());
+      if (value.is_text() || value.is_expression() || value.tag() == Tag::number)
+        found.add_found(texts, value.text());
+    });
+    if (!found.empty()) FilteredValues(std::make_shared<SecretFilter>(found), secret).add(item);
+  }
+
   /// Calls `found` with each value in a block or a value, the outer ones first.
   static void for_each_value(NodeRef node, FunctionRef<void(ValueRef)> found) {
     if (const BlockRef block = node.as_block()) {

@@ -24,6 +24,7 @@ class SecretExpressions {
  public:
   using Part = SecretGraph::Part;
   using Role = SecretGraph::Role;
+  using Copies = SecretGraph::Copies;
   /// Returns whether the template file at a path, which is empty if it is computed, may put its
   /// variables into a secret.
   using TemplateTest = FunctionRef<bool(const std::string&)>;
@@ -56,6 +57,8 @@ class SecretExpressions {
     PlainArray<Piece> passwords{};
     /// The names that the block's provider probably keeps secret, with spaces between them.
     std::string guessed_names{};
+    /// What becomes of the copies of their values.
+    Copies guessed_copies = Copies::hidden;
     /// Whether the values are only stored for other blocks, as those of `locals` are.
     bool is_shared = false;
     /// Whether the block itself has made any value secret.
@@ -143,15 +146,16 @@ class SecretExpressions {
     graph_.link(object, Role::member, value, {std::string(key)});
     mark_environment(key, value, context);
     guess_by_name(key, value, context);
-    if (holder.is_kubernetes_secret && (key == "data" || key == "stringData")) graph_.guess(value);
+    if (holder.is_kubernetes_secret && (key == "data" || key == "stringData"))
+      graph_.guess(value, Copies::shown);
     if (!is_among(harmless_members_of(holder.name), key) &&
         (is_pair_value(key) ? holder.is_credential_pair : is_credential(key, context.scope)))
       mark(value, context);
   }
 
   void guess_by_name(std::string_view name, Part value, const Context& context) {
-    if (name.starts_with("sensitive_") || grammar::has_word(context.guessed_names, name))
-      graph_.guess(value);
+    if (name.starts_with("sensitive_")) graph_.guess(value);
+    if (grammar::has_word(context.guessed_names, name)) graph_.guess(value, context.guessed_copies);
   }
 
   /// Marks the `env` of a login command, if `value` is one.
@@ -190,7 +194,7 @@ class SecretExpressions {
  private:
   /// In a resource, the name of the argument says whether a text is a manifest.
   void guess_manifest(Part part, std::string_view text, const Context& context) {
-    if (context.is_shared && spells_secret_with_data(text)) graph_.guess(part);
+    if (context.is_shared && spells_secret_with_data(text)) graph_.guess(part, Copies::shown);
   }
 
   /// Lets the lines of a key or a certificate count as copies one by one.

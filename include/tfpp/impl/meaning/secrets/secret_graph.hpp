@@ -42,6 +42,10 @@ class SecretGraph {
     operand,  ///< The value is computed from all of this part.
   };
 
+  /// What a report does with the copies of a secret in other blocks. They are shown if the value
+  /// is hidden only as a precaution, because it may be a region or an ARN.
+  enum class Copies : std::uint8_t { hidden, shown };
+
   [[nodiscard]] Part add() {
     parts_.push_back({});
     return parts_.size() - 1;
@@ -64,23 +68,26 @@ class SecretGraph {
   [[nodiscard]] const SecretFilter& texts() const noexcept { return texts_; }
   /// Likewise, but without those that could be a name.
   [[nodiscard]] const SecretFilter& unusual_texts() const noexcept { return unusual_texts_; }
+  /// Returns the secrets that a report hides in every block.
+  [[nodiscard]] const SecretFilter& spreading_texts() const noexcept { return spreading_texts_; }
 
   void link(Part user, Role role, Part used, Path path = {}) {
     const Link added{&kept(std::move(path)), role};
     links_.add(user, used, added);
-    for (const Marks marks : {Marks::certain, Marks::with_guesses})
+    for (const Marks marks : {Marks::certain, Marks::with_guesses, Marks::spreading})
       for (const Path& secret : secret_paths(user, marks)) follow(used, added, secret, marks);
     if (parts_[used].has_login) spread_login(user);
     spread();
   }
 
   /// Makes a whole part secret.
-  void mark(Part part) {
+  void mark(Part part, Copies copies = Copies::hidden) {
     pending_.push_back({part, {}, Marks::certain});
-    guess(part);
+    guess(part, copies);
   }
   /// Makes the values in a part secret, but not its keys.
-  void guess(Part part) {
+  void guess(Part part, Copies copies = Copies::hidden) {
+    if (copies == Copies::hidden) pending_.push_back({part, {}, Marks::spreading});
     pending_.push_back({part, {}, Marks::with_guesses});
     spread();
   }
@@ -135,8 +142,9 @@ class SecretGraph {
   static constexpr std::size_t most_paths = 32;
   static constexpr std::size_t longest_path = 8;
 
-  /// Which marks count. A guess rests on what providers usually keep secret.
-  enum class Marks : std::uint8_t { certain, with_guesses };
+  /// Which marks count. A guess rests on what providers usually keep secret. The last kind has
+  /// the marks and guesses with `Copies::hidden`.
+  enum class Marks : std::uint8_t { certain, with_guesses, spreading };
 
   struct Link {
     const Path* path;
@@ -147,7 +155,7 @@ class SecretGraph {
     std::size_t text = 0;
     std::uint32_t text_size = 0;
     /// For each kind of `Marks`, an index in `secret_paths_`.
-    std::uint32_t secret_paths[2]{};
+    std::uint32_t secret_paths[3]{};
     bool is_whole_text = false;
     bool is_login = false;
     /// Whether the part is a login, or one flows into it.
@@ -217,6 +225,16 @@ class SecretGraph {
     return path;
   }
 
+  void add_secret_text(Part part, Marks marks) {
+    const std::string_view text = text_of(part);
+    const bool is_whole_text = parts_[part].is_whole_text;
+    if (marks == Marks::spreading && SecretFilter::is_distinctive(text, is_whole_text))
+      spreading_texts_.add(text);
+    if (marks != Marks::with_guesses || !is_whole_text) return;
+    texts_.add(text);
+    if (!SecretFilter::is_like_name(text)) unusual_texts_.add(text);
+  }
+
   void spread() {
     while (!pending_.empty()) {
       Mark next = std::move(pending_.back());
@@ -226,10 +244,7 @@ class SecretGraph {
       std::vector<Path>& known =
           list == secret_paths_.size() ? secret_paths_.push_back({}) : secret_paths_[list];
       if (is_whole(next.part, next.marks) || std::ranges::count(known, next.path) != 0) continue;
-      if (known.empty() && parts_[next.part].is_whole_text) {
-        texts_.add(text_of(next.part));
-        if (!SecretFilter::is_like_name(text_of(next.part))) unusual_texts_.add(text_of(next.part));
-      }
+      if (known.empty()) add_secret_text(next.part, next.marks);
       known.push_back(known.size() == most_paths ? Path() : std::move(next.path));
       links_.for_each_from(next.part, [&](Part used, const Link& link) {
         follow(used, link, known.back(), next.marks);
@@ -247,6 +262,7 @@ class SecretGraph {
   LeanVector<Mark> pending_{};
   SecretFilter texts_{};
   SecretFilter unusual_texts_{};
+  SecretFilter spreading_texts_{};
 };
 
 }  // namespace tfpp::detail

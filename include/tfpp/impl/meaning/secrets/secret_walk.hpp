@@ -39,7 +39,8 @@ struct SecretSources {
   /// Whether the guesses for blocks without a schema also apply to those that have one.
   bool keeps_guesses = false;
   /// Takes the source of a module that is not local, and the name of an input. It may be empty.
-  std::function<bool(std::string_view, std::string_view)> is_secret_input{};
+  /// It returns nothing if the input must be hidden because the module cannot be read.
+  std::function<std::optional<bool>(std::string_view, std::string_view)> is_secret_input{};
 };
 
 /// Puts documents into a `SecretGraph`, and marks the secrets; see docs/reference/reports.md. A
@@ -105,16 +106,24 @@ class SecretWalk {
     for (const BlockView& block : document.blocks()) {
       start_block(node_of(block), sources.is_secret_template ? &test : nullptr);
       if (schemas != nullptr)
-        schemas->for_each_in(block,
-                             [&](const ValueReader& value) { sensitive_.insert(node_of(value)); });
+        schemas->for_each_in(
+            block, [&](const ValueReader& value) { sensitive_[node_of(value)] = Copies::hidden; });
+      if (block.label(0) == data_resource_type)
+        if (const ValueReader kept = block.static_block("store").argument("input"); kept.exists())
+          sensitive_[node_of(kept)] = Copies::hidden;
       if (block.row() == grammar::module_block && sources.is_secret_input) {
         for (const ArgumentView& input : block.arguments()) {
-          if (grammar::find_argument(block.row(), input.name) == nullptr &&
-              sources.is_secret_input(text_of(block.argument("source")), input.name))
-            sensitive_.insert(node_of(input.value));
+          if (grammar::find_argument(block.row(), input.name) != nullptr) continue;
+          const std::optional<bool> is_secret =
+              sources.is_secret_input(text_of(block.argument("source")), input.name);
+          if (is_secret.value_or(true))
+            sensitive_[node_of(input.value)] = is_secret ? Copies::hidden : Copies::shown;
+          lacks_declaration_ = lacks_declaration_ || !is_secret;
         }
       }
       context_.guessed_names = usually_sensitive_names(block);
+      if (may_store_secret(block) || grammar::has_word(context_.guessed_names, "manifest"))
+        context_.guessed_copies = Copies::shown;
       stores_secret_ = may_store_secret(block) &&
                        (sources.keeps_guesses || schemas == nullptr || !schemas->has_schema(block));
       around_ = {.block = block_, .stores_secret = stores_secret_};
@@ -126,8 +135,14 @@ class SecretWalk {
     }
     start_block({}, nullptr);
     SecretComments::Body file{.holds_values = holds_values(document.kind())};
+    const bool is_backend = document.kind() == FileKind::backend;
+    if (is_backend) context_.scope = CredentialScope::login;
+    // A file such as backend.tfvars may set variables too.
+    const bool has_inputs = !is_backend || file_kind(source.name) == FileKind::variables;
     for (const ArgumentView& value : DocumentAccess::header(document).arguments()) {
-      const Part part = add_input(value, /*is_declared_here=*/true);
+      const Part part = has_inputs ? add_input(value, /*is_declared_here=*/!is_backend)
+                                   : add_value(value.name, value.value);
+      if (is_backend) expressions_.add_member(graph_.add(), value.name, part, {}, context_);
       add_candidate(node_of(value.value), part);
       file.values.push_back(part);
     }
@@ -148,6 +163,12 @@ class SecretWalk {
     candidates_ = {};
   }
 
+  /// Adds the passwords in a file that Terraform does not load, such as a script.
+  void add_text(std::string_view text) {
+    start_block({}, nullptr);
+    expressions_.add_literal(text, context_);
+  }
+
   [[nodiscard]] const SecretGraph& graph() const noexcept { return graph_; }
 
   /// Returns whether a reference yields a secret. Call it once all documents are added.
@@ -162,10 +183,14 @@ class SecretWalk {
   /// Makes the values secret that files and calls of local modules give to undeclared variables.
   /// Their declarations may be sensitive. Call it once all modules within reach are added.
   void hide_undeclared_inputs() {
-    for (const std::string& address : inputs_)
-      if (!declared_.contains(address)) graph_.mark(expressions_.named(address));
-    inputs_.clear();
+    for (const std::string& address : std::exchange(inputs_, {})) {
+      if (declared_.contains(address)) continue;
+      graph_.mark(expressions_.named(address), Copies::shown);
+      lacks_declaration_ = true;
+    }
   }
+  /// Returns whether any input is secret because its declaration is missing.
+  [[nodiscard]] bool lacks_declaration() const noexcept { return lacks_declaration_; }
 
   /// Returns whether any block marks a value, even one that is not a literal.
   [[nodiscard]] bool has_marks() const noexcept { return has_marks_; }
@@ -186,6 +211,7 @@ class SecretWalk {
  private:
   using Part = SecretGraph::Part;
   using Role = SecretGraph::Role;
+  using Copies = SecretGraph::Copies;
 
   /// A description is hidden where it is written, but not in its sources or its copies.
   enum class Stored : std::uint8_t { nothing, description, secret };
@@ -238,7 +264,8 @@ class SecretWalk {
     if (!stores_secret_ || node_of(body) != block_ || is_public_in_secret(name)) return add();
     stored_ = describes_secret(body.label(0), name) ? Stored::description : Stored::secret;
     const Part part = add();
-    if (std::exchange(stored_, Stored::nothing) == Stored::secret) graph_.guess(part);
+    if (std::exchange(stored_, Stored::nothing) == Stored::secret)
+      graph_.guess(part, Copies::shown);
     return part;
   }
 
@@ -399,7 +426,10 @@ class SecretWalk {
   /// @param name The argument or key that has the value.
   Part add_value(std::string_view name, const ValueReader& value) {
     const Part part = node_of(value).is_compound() ? add_compound(name, value) : add_scalar(value);
-    if (sensitive_.contains(node_of(value))) expressions_.mark(part, context_);
+    if (const auto marked = sensitive_.find(node_of(value)); marked != sensitive_.end()) {
+      graph_.mark(part, marked->second);
+      context_.has_marks = true;
+    }
     if (traces_ != nullptr) (*traces_)(node_of(value), Trace{part, std::exchange(selectors_, {})});
     return part;
   }
@@ -466,7 +496,7 @@ class SecretWalk {
       candidates_.values.push_back(
           {node, stored_ == Stored::description ? always_ : literal, Kind::literal, index});
       // A condition does not flow into its result, but may compare with the secret.
-      if (stored_ == Stored::secret) graph_.guess(literal);
+      if (stored_ == Stored::secret) graph_.guess(literal, Copies::shown);
     }
     for (const auto& [object, index] : context_.objects)
       candidates_.values.push_back({node, object, Kind::object, index});
@@ -481,6 +511,7 @@ class SecretWalk {
   /// A part that is secret from the start.
   Part always_ = graph_.add();
   bool has_marks_ = false;
+  bool lacks_declaration_ = false;
   /// The addresses of the declared variables, and of those that get a value and should be declared.
   LeanSet<std::string> declared_{};
   LeanSet<std::string> inputs_{};
@@ -493,7 +524,7 @@ class SecretWalk {
   LeanVector<NodeRef> comments_{};
   SecretComments::Body around_{};
   /// The values of the block that its schema or its module calls sensitive.
-  LeanSet<NodeRef> sensitive_{};
+  LeanMap<NodeRef, Copies> sensitive_{};
   /// Whether the block's type suggests a secret, and what the current item may hold of that.
   bool stores_secret_ = false;
   Stored stored_ = Stored::nothing;

@@ -3,12 +3,16 @@
 
 #include <tfpp/api/plan/offline.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/read_file.hpp>
+#include <tfpp/impl/base/replacement_file.hpp>
+#include <tfpp/impl/files/load/file_selection.hpp>
 #include <tfpp/impl/project/plan/offline_session.hpp>
 #include <tfpp/write_hcl.hpp>
 
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace tfpp {
 
@@ -36,9 +40,18 @@ TFPP_INLINE LoadedDirectory as_module(const Document& document, const std::optio
   const WriteOptions write{.target = target ? target : source.target,
                            .override_file = source.is_loaded};
   const std::string name = joined({"main", file_suffix(document.kind(), source.syntax)});
-  return load_module(std::move(directory),
-                     {{name, document.kind(), text_in_syntax(document, write, source.syntax)}},
-                     {.target = write.target});
+  std::vector<ModuleText> files{
+      {name, document.kind(), text_in_syntax(document, write, source.syntax)}};
+  if (!directory.empty()) {
+    for (const std::string& entry : FileSelection(write.target).names_in(directory)) {
+      if (!FileName(entry).is_automatic()) continue;
+      const std::string path = joined({directory, "/", entry});
+      int error = 0;
+      files.push_back({path, FileKind::variables, read_file(path, error)});
+      if (error != 0) fail_file("read", path, error);
+    }
+  }
+  return load_module(std::move(directory), std::move(files), {.target = write.target});
 }
 
 }  // namespace detail

@@ -32,6 +32,13 @@ class FileDifferences {
     });
   }
 
+  /// Adds the secrets in a version of a changed file, so that no other file shows a copy. Call it
+  /// before the first comparison.
+  void add_version(const std::string& path, const std::string& text) {
+    if (FileName(path).suffixes == nullptr) return secrets_.add_text(text);
+    if (!may_declare(path)) secrets_.add_file(prefix_ + path, load(text, {.name = path}).partial());
+  }
+
   /// Compares by meaning if Terraform reads the file, and otherwise by line.
   std::string of(const std::string& path, const std::string& before, const std::string& after) {
     const bool is_read = FileName(path).suffixes != nullptr;

@@ -17,6 +17,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -47,9 +48,18 @@ class FolderSecrets {
   /// Adds a file that is about to be written, which may be a template.
   void add_data(const std::string& path, std::string_view text) { templates_.add_file(path, text); }
 
-  /// Adds a file that no message shows.
+  /// Adds the passwords in a text whose lines a report may show.
+  void add_text(std::string_view text) { index_.all().add_text(text); }
+
+  /// Adds a file that no message shows yet.
   void add_file(const std::string& path, const Document& file) {
     add(path, file, &SecretIndex::add_unshown);
+  }
+
+  /// Like `add_file`, for two versions of a file. That is faster.
+  void add_versions(const std::string& path, const Document& before, const Document& after) {
+    add(path, before, &SecretIndex::add);
+    add(path, after, &SecretIndex::add_version);
   }
 
   /// Adds the module that a file belongs to. Values and tests may be in a folder below it.
@@ -65,10 +75,8 @@ class FolderSecrets {
     add_manifest(real);
   }
 
-  /// Says that the documents of the next report hold all of these files, so that they need not be
-  /// read again.
+  /// Says that the added documents hold all of these files, so that they need not be read again.
   void expect_shown(const std::vector<std::string>& files) {
-    shown_files_.clear();
     for (const std::string& file : files) {
       const std::filesystem::path path = filesystem_path(file);
       shown_files_.insert(
@@ -89,10 +97,7 @@ class FolderSecrets {
   /// @param path That of any file in the folder.
   Report report(const std::string& path, const ComparedFiles& compared, bool with_comments) {
     index_.forget_shown();
-    for (const ComparedFile& file : compared.files) {
-      add(path, *file.before, &SecretIndex::add);
-      add(path, *file.after, &SecretIndex::add_version);
-    }
+    for (const ComparedFile& file : compared.files) add_versions(path, *file.before, *file.after);
     return screened_changes(compared, {.with_comments = with_comments}, index()).report;
   }
 
@@ -109,8 +114,13 @@ class FolderSecrets {
     const auto is_secret = [&](std::string_view name) {
       return names_secret_in_script(name) || index_.all().has_secret_variable(name);
     };
-    return !index().all().has_secret_file() && !mentions_secret(line) && !has_name(line, is_secret);
+    return !index().all().has_secret_file() && !mentions_secret(line) &&
+           !has_name(line, is_secret) &&
+           !index_.all().graph().spreading_texts().has_quoted_copy(line);
   }
+
+  /// Returns whether a report so far may have hidden an input because its declaration is missing.
+  [[nodiscard]] bool lacks_declaration() noexcept { return index_.all().lacks_declaration(); }
 
  private:
   /// Adds a file, and the modules that it calls from `path`.
@@ -164,14 +174,14 @@ class FolderSecrets {
     return modules;
   }
 
-  bool is_secret_input(std::string_view source, std::string_view name) {
+  std::optional<bool> is_secret_input(std::string_view source, std::string_view name) {
     if (manifests_.empty() || source.empty() || is_local_source(source) ||
         callers_.contains(source))
       return false;
     const auto [modules, is_new] = installed_.try_emplace(std::string(source));
     if (is_new) modules->second = read_installed(source);
-    if (modules->second == nullptr) return undeclared_ == UndeclaredInputs::hidden;
-    return modules->second->index().all().has_secret_variable(name);
+    if (modules->second != nullptr) return modules->second->index().all().has_secret_variable(name);
+    return undeclared_ == UndeclaredInputs::hidden ? std::nullopt : std::optional(false);
   }
 
   /// Reads the folders that have been added.

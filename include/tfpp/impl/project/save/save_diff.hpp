@@ -62,6 +62,9 @@ class SaveDiff {
         by_folder[folder_prefix(change.path)].push_back(report.size());
       report.push_back({change.path, joined({change.verb, " ", change.path, "\n"}), indentation});
       report.back().is_created_or_removed = !change.verb.starts_with("change");
+      if (name.is_configuration() || !change.before || change.after == nullptr) continue;
+      differences().add_version(change.path, *change.before);
+      differences().add_version(change.path, change.after->text.str());
     }
     std::set<std::size_t> described;
     for (const auto& [folder, indexes] : by_folder) {

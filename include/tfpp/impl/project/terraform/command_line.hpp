@@ -6,6 +6,7 @@
 #include <tfpp/impl/base/replacement_file.hpp>
 #include <tfpp/impl/document/write/json_value_writer.hpp>
 #include <tfpp/impl/project/terraform/backend_settings_file.hpp>
+#include <tfpp/impl/project/terraform/given_secrets.hpp>
 #include <tfpp/save.hpp>
 #include <tfpp/value.hpp>
 
@@ -79,6 +80,7 @@ class CommandLine {
     if (options.variables.size() == 0) return;
     const std::filesystem::path file = directory / "variables.tfvars.json";
     save_variables(options.variables, file);
+    secrets_.add(node_of(options.variables));
     paths("-var-file=", {file});
   }
 
@@ -107,6 +109,8 @@ class CommandLine {
     flag_if(options.refresh_only, "-refresh-only");
   }
 
+  [[nodiscard]] const GivenSecrets& secrets() const noexcept { return secrets_; }
+
   [[nodiscard]] std::vector<std::string> take() const {
     std::vector<std::string> all = flags_;
     all.insert(all.end(), operands_.begin(), operands_.end());
@@ -116,6 +120,7 @@ class CommandLine {
  private:
   std::vector<std::string> flags_;
   std::vector<std::string> operands_{};
+  GivenSecrets secrets_{};
 };
 
 }  // namespace tfpp::detail

@@ -188,7 +188,10 @@ TFPP_INLINE TestResult WorkingDirectory::test(const TestOptions& options) const 
   CommandOutput output = run(line, options.run, scratch, log, false);
   result.ok = output.status == 0 && result.failed == 0 && result.errored == 0;
   for (TestFileResult& file : result.files) {
-    for (TestRunResult& entry : file.runs) entry.diagnostics = located(entry.diagnostics);
+    for (TestRunResult& entry : file.runs) {
+      line.secrets().hide_in(entry.diagnostics);
+      entry.diagnostics = located(entry.diagnostics);
+    }
   }
   return with_diagnostics(std::move(result), "test", std::move(output), log);
 }
@@ -258,7 +261,9 @@ TFPP_INLINE CommandOutput WorkingDirectory::run(const detail::CommandLine& line,
     if (!event.is_error_stream) log.take(event.json);
     if (listener) listener(event);
   };
-  return call(arguments, options, scratch.path());
+  CommandOutput output = call(arguments, options, scratch.path());
+  line.secrets().hide_in(log.diagnostics);
+  return output;
 }
 
 TFPP_INLINE Diagnostics WorkingDirectory::explained(std::string_view command, bool has_succeeded,

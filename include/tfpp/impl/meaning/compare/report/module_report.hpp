@@ -98,10 +98,13 @@ class ModuleReport {
                        nodes_.value(own.node.as_value(), grammar::Reading::expression));
     }
     if (!own.is_added) return;
-    print_contents(draft.text, block);
-    draft.section.records_rename =
-        block.row() == grammar::moved_block && draft.text.size() == 2 &&
-        renames_.is_rename(argument_text_of(block, "from"), argument_text_of(block, "to"));
+    // The line about a rename says that it has this block.
+    if (block.row() == grammar::moved_block &&
+        renames_.is_rename(argument_text_of(block, "from"), argument_text_of(block, "to"))) {
+      draft = {};
+    } else {
+      print_contents(draft.text, block);
+    }
   }
 
   void print_contents(ReportText& out, BlockRef added) const {

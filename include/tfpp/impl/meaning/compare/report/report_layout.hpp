@@ -318,10 +318,7 @@ class ReportLayout {
     const std::string_view change = text::without_newline(group.lines);
     const std::string one_line = joined({change, " in ", blocks, ":\n"});
     std::size_t indentation = step;
-    if (group.records_renames) {
-      out_ += joined({sign, std::to_string(group.blocks.size()),
-                      " moved blocks that record these renames:\n"});
-    } else if (change.empty()) {
+    if (change.empty()) {
       out_ += joined({sign, blocks, ":\n"});
     } else if (!change.contains('\n') && one_line.size() <= ReportText::width) {
       out_ += one_line;
@@ -347,7 +344,6 @@ class ReportLayout {
                                     const LeanSet<std::size_t>& renamed = {}) const {
     const ReportSection& first = *shared_.blocks()[blocks[0]].section;
     const std::size_t all = shared_.blocks().size();
-    if (first.records_rename) return 2 * all + blocks.size();
     const bool destroys =
         renamed.contains(blocks[0]) ? first.loses_object() : first.kind == Kind::removed;
     return (destroys || blocks.size() < SharedChanges::least_blocks ? 0 : all) + blocks.size();

@@ -2,11 +2,9 @@
 #pragma once
 
 #include <tfpp/impl/base/lean_vector.hpp>
-#include <tfpp/impl/language/credentials/secret_filter.hpp>
 
 #include <cstddef>
 #include <cstdint>
-#include <memory>
 #include <string>
 #include <vector>
 
@@ -58,8 +56,6 @@ struct ReportSection {
   std::string type{};
   /// The C++ line that built the block, if the report names those.
   std::string location{};
-  /// Whether this is an added `moved` block that only records a rename in the report.
-  bool records_rename = false;
 
   // The rest describes a rename.
   std::string old_address{};
@@ -88,8 +84,6 @@ struct ReportedFile {
   LeanVector<ReportSection> sections{};
   /// Finished lines, for a change that is not about blocks.
   std::string text{};
-  /// The values that the sections hide. It may be null.
-  std::shared_ptr<const SecretFilter> hidden{};
   /// Whether it stands for all files of a module, as one of several.
   bool is_directory = false;
 };

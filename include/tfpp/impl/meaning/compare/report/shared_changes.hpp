@@ -70,8 +70,6 @@ class SharedChanges {
     /// Without indentation. It is empty if the blocks are only added or removed.
     std::string lines{};
     std::vector<std::size_t> blocks{};
-    /// Whether they are the `moved` blocks of the report's renames.
-    bool records_renames = false;
   };
 
   /// A replacement, and the blocks that have it, by where in a block it is.
@@ -85,12 +83,9 @@ class SharedChanges {
 
   /// Takes O(n log n) time.
   explicit SharedChanges(const Report& report) {
-    for (std::size_t file = 0; file < report.size(); ++file) {
-      if (report[file].hidden != nullptr && !report[file].hidden->empty())
-        hidden_.insert(report[file].hidden.get());
+    for (std::size_t file = 0; file < report.size(); ++file)
       for (const ReportSection& section : report[file].sections)
         blocks_.push_back({file, &section, std::vector<bool>(section.items.size())});
-    }
     if (blocks_.size() < least_blocks) {
       for (Block& block : blocks_) block.has_rare_change = true;
       return;
@@ -136,13 +131,6 @@ class SharedChanges {
 
   [[nodiscard]] const ReportSection& section_of(const Entry& entry) const noexcept {
     return *blocks_[entry.block].section;
-  }
-
-  /// Returns whether some lines quote a value that the report hides in another block.
-  [[nodiscard]] bool is_hidden_elsewhere(std::string_view lines) const {
-    for (const SecretFilter* const filter : hidden_)
-      if (filter->has_quoted_copy(lines)) return true;
-    return false;
   }
 
   void add_entries(std::size_t block) {
@@ -194,7 +182,7 @@ class SharedChanges {
   /// Returns the lines of an item so that they say nothing about its block.
   static std::string lines_of(const ReportItem* item, const ReportSection& section,
                               bool with_indexes) {
-    if (item == nullptr || (section.records_rename && !with_indexes)) return {};
+    if (item == nullptr) return {};
     std::string lines = with_indexes ? ReportText::with_notes(*item) : item->lines;
     const std::string path = text::printable(item->path);
     if (const std::size_t at = lines.find(path); at != std::string::npos)
@@ -422,8 +410,7 @@ class SharedChanges {
     constexpr std::size_t longest = 200;
     const ReportItem& item = *entry.item;
     std::string path = with_element(whole_path_of(entry, /*with_indexes=*/true), entry.element);
-    if (item.before.size() + item.after.size() > longest || is_hidden_elsewhere(item.lines))
-      return path;
+    if (item.before.size() + item.after.size() > longest) return path;
     return joined({path, " (", text::without_newline(item.before), " -> ",
                    text::without_newline(item.after), ")"});
   }
@@ -465,8 +452,6 @@ class SharedChanges {
 
   void add_replaced(const TextReplacement& replacement, const Entries& entries) {
     Replaced& out = replaced_.push_back(Replaced{replacement.description()});
-    if (is_hidden_elsewhere(out.description))
-      out.description = joined({hidden_text, " is replaced by ", hidden_text});
     LeanMap<std::size_t, LeanSet<std::string>> paths;
     LeanMap<std::string, Entries> by_path;
     LeanSet<std::size_t> in_order;
@@ -505,18 +490,13 @@ class SharedChanges {
       const ReportSection& section = section_of(entry);
       const auto [at, is_new] = group_of_blocks.emplace(blocks_of(one->entries), groups_.size());
       if (is_new) {
-        groups_.push_back({kind_of(section), {}, at->first, section.records_rename});
+        groups_.push_back({kind_of(section), {}, at->first});
         last_headings.push_back(nullptr);
       }
       std::string& lines = groups_[at->second].lines;
       if (std::exchange(last_headings[at->second], entry.heading) != entry.heading)
         lines += lines_of(entry.heading, section, one->with_indexes);
       std::string own = lines_of(entry.item, section, one->with_indexes);
-      if (is_hidden_elsewhere(own)) {
-        own = joined({own.substr(0, own.find_first_not_of(' ') + 2),
-                      text::printable(path_of(*entry.item, section, one->with_indexes)), ": ",
-                      hidden_text, "\n"});
-      }
       if (!own.empty()) ReportText::insert_note(own, one->element);
       lines += own;
     }
@@ -562,7 +542,6 @@ class SharedChanges {
     }
   }
 
-  LeanSet<const SecretFilter*> hidden_{};
   LeanVector<Block> blocks_{};
   LeanVector<Entry> entries_{};
   LeanVector<Group> groups_{};
