@@ -40,6 +40,9 @@ BOOST_AUTO_TEST_CASE(any_other_file_gets_one_line) {
        {std::pair("echo 2 >prod/seed.sh", "~ file prod/seed.sh\n"),
         {"rm prod/prod.tfvars", "- file prod/prod.tfvars\n"},
         {"rm prod/.terraform.lock.hcl", "- file prod/.terraform.lock.hcl\n"},
+        {"mkdir tfplan && echo >tfplan/a.sh", "+ directory tfplan\n"},
+        {"echo 'workspaces {}' >prod/a.tfbackend", "~ file prod/a.tfbackend\n"},
+        {"printf 'key = 1\\nusername = 2' >prod/backend.hcl", "~ file prod/backend.hcl\n"},
         {"echo >README.md", "+ file README.md\n"},
         {"echo >prod/.hidden.tf", "+ file prod/.hidden.tf\n"},
         {"echo >prod/check-tfplan.sh", "+ file prod/check-tfplan.sh\n"},
@@ -68,6 +71,42 @@ BOOST_AUTO_TEST_CASE(states_plans_and_the_data_of_tools_are_left_out) {
         R"(mkdir s && echo '{"serial": 1, "lineage": "x"}' >s/pulled.json)",
         R"(echo '{"format_version": "1.2", "terraform_version": "1.11.0"}' >out.json)"})
     BOOST_TEST(report_after(change) == "");
+}
+
+BOOST_AUTO_TEST_CASE(what_a_configuration_reads_is_listed_once_wherever_it_is) {
+  const Sandbox box(
+      Files{{"a/main.tf",
+             "data archive_file z { source_dir = \"src\" }\n"
+             "locals { a = [filemd5(\"x.tfvars\"), file(\"y.tfvars\"), file(var.any)] }\n"},
+            {"a/x.tfvars", "n = 1\n"},
+            {"a/y.tfvars", ""},
+            {"a/src/a.c", ""},
+            {"a/src/plan.out", ""},
+            {"a/src/b/CMakeCache.txt", ""},
+            {"a/build/CMakeCache.txt", ""}});
+  BOOST_TEST(
+      box.run("cp -R a b; cd b; rm y.tfvars; for f in x.tfvars src/a.c src/plan.out "
+              "*/CMakeCache.txt "
+              "src/b/CMakeCache.txt; do echo >>$f; done; tfpp diff -r ../a . | LC_ALL=C sort")
+          .out ==
+      "- file y.tfvars\n~ file src/a.c\n~ file src/b/CMakeCache.txt\n~ file src/plan.out\n"
+      "~ file x.tfvars\n");
+}
+
+BOOST_AUTO_TEST_CASE(a_module_behind_a_link_is_compared_once, *tfpp_test::needs_posix("links")) {
+  const Sandbox box(
+      Files{{"a/env/main.tf", "module m { source = \"./m\" }\n"}, {"a/mods/m/main.tf", ""}});
+  BOOST_TEST(
+      box.run("ln -s ../mods/m a/env/m; cp -RP a b; echo 'resource t a {}' >b/mods/m/main.tf; "
+              "tfpp diff -r a b")
+          .out == "~ directory mods/m\n    + t.a\n");
+}
+
+BOOST_AUTO_TEST_CASE(a_heading_may_move_to_the_top_of_a_file) {
+  const Sandbox box(Files{{"a/main.tf", "variable env {}\n\n# Sizes\n\nlocals { disk = 20 }\n"},
+                          {"b/main.tf", "variable env {}\n"},
+                          {"b/sizes.tf", "# Sizes\n\nlocals { disk = 20 }\n"}});
+  BOOST_TEST(box.run("tfpp diff a b").status == 0);
 }
 
 BOOST_AUTO_TEST_CASE(a_backend_file_hides_only_its_credentials) {

@@ -34,6 +34,7 @@ BOOST_AUTO_TEST_CASE(a_copy_is_hidden_in_any_block_and_any_root) {
   for (const char* secret :
        {R"(resource t db { password = "#" })", "variable v {\ndefault = \"#\"\nsensitive = true\n}",
         R"(locals { url = "postgres://app:#@db" })", R"(locals { token = "#${var.env}" })",
+        "/* password=# */ resource t c {}",
         "resource aws_ssm_parameter p {\ntype = \"SecureString\"\nvalue = \"#\"\n}",
         "resource terraform_data s {\nstore { input = \"#\" }\n}"}) {
     for (const char* copy :
@@ -59,12 +60,20 @@ BOOST_AUTO_TEST_CASE(words_names_and_precautions_do_not_spread) {
               {"new/main.tf", with(secret, text) + with("locals { a = \"#\" }", text)}});
     return count_of(box.run("tfpp diff old new").out, text) == 1U;
   };
-  for (const char* word : {"postgres", "web-front", "8080"})
+  for (const char* word : {"postgres", "web-front", "8080", "123456789012"})
     BOOST_TEST(shows(R"(resource t db { password = "#" })", word), word);
   for (const char* precaution : {R"(resource vault_generic_secret s { blob = "#" })",
                                  R"(resource kubernetes_secret s { data = { region = "#" } })",
+                                 "output o {\nvalue = upper(\"#\")\nsensitive = true\n}",
                                  "module m {\nsource = \"./missing\"\nregion = \"#\"\n}"})
     BOOST_TEST(shows(precaution, "eu-west-1"), precaution);
+}
+
+BOOST_AUTO_TEST_CASE(a_text_with_only_the_same_start_is_no_copy) {
+  const std::string role = "arn:aws:iam::123456789012:role/platform-";
+  BOOST_TEST(has(report_on_added(with(R"(locals { token = "#" })", role + "deploy") +
+                                 with(R"(locals { a = "#" })", role + "reader")),
+                 "reader"));
 }
 
 BOOST_AUTO_TEST_CASE(a_save_hides_a_copy_in_another_kind_of_file) {

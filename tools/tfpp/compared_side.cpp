@@ -3,6 +3,7 @@
 
 #include "commands.hpp"
 #include <tfpp/access.hpp>
+#include <tfpp/compare.hpp>
 #include <tfpp/edit.hpp>
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/base/text/lines.hpp>
@@ -31,19 +32,18 @@ std::vector<std::string> comments_outside_blocks(const tfpp::Document& file) {
   return comments;
 }
 
-/// Returns the files of a module's configuration with their headings in the blocks, where a
-/// conversion to JSON puts them. Returns nothing if there is no heading.
-std::vector<tfpp::LoadedFile> with_moved_headings(const tfpp::LoadedDirectory& module) {
-  using tfpp::detail::Headings;
-  std::vector<tfpp::LoadedFile> files;
-  const auto has_heading = [](const tfpp::LoadedFile& one) {
-    return Headings(one.document).exist();
-  };
-  if (std::ranges::any_of(module.files(), has_heading)) files = module.files();
-  for (tfpp::LoadedFile& file : files)
-    if (const Headings headings(file.document); headings.exist())
-      file.document = with_headings_in_blocks(file.document, headings);
-  return files;
+/// Makes the merged configuration of `module` that of `side`.
+void set_configuration(ComparedSide& side, tfpp::LoadedDirectory module) {
+  side.file_comments.clear();
+  for (const tfpp::LoadedFile& file : module.files()) {
+    if (file.document.kind() != tfpp::FileKind::configuration) continue;
+    for (const std::string& comment : comments_outside_blocks(file.document))
+      for (const std::string_view line : tfpp::detail::text::lines_of(comment))
+        side.file_comments.emplace(tfpp::detail::text::without_newline(line), file.path);
+  }
+  side.configuration = std::move(module).partial();
+  // The headers are compared separately, so that the order of the files does not matter.
+  side.configuration.erase_comments();
 }
 
 /// Returns whether a variable has a default, or a file gives values to variables.
@@ -59,6 +59,22 @@ bool has_variable_values(const tfpp::LoadedDirectory& module) {
 }
 
 }  // namespace
+
+void align_headings(ComparedSide& before, ComparedSide& after) {
+  if (before.with_headings.empty() && after.with_headings.empty()) return;
+  if (before.is_native == after.is_native &&
+      (!equal(before.configuration, after.configuration, {.comments = false}) ||
+       equal(before.configuration, after.configuration, {.comments = true})))
+    return;
+  for (ComparedSide* const side : {&before, &after}) {
+    if (side->with_headings.empty()) continue;
+    for (tfpp::LoadedFile& file : side->with_headings)
+      if (const tfpp::detail::Headings headings(file.document); headings.exist())
+        file.document = with_headings_in_blocks(file.document, headings);
+    set_configuration(*side, tfpp::detail::DirectoryLoader::combined(
+                                 side->directory, std::exchange(side->with_headings, {})));
+  }
+}
 
 bool is_native_file(const tfpp::Document& file) {
   return tfpp::detail::DocumentAccess::source(file).syntax == tfpp::Syntax::native;
@@ -76,46 +92,30 @@ ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>&
     return file;
   }
   tfpp::LoadedDirectory loaded = valid_module(path, target, schemas, errors);
-  std::vector<NeededPath> needed = paths.of(loaded);
+  ComparedSide out{.is_directory = true, .directory = path, .needed = paths.of(loaded)};
   // The values of the module's variables may name further paths.
   if (has_variable_values(loaded)) {
     for (NeededPath& used : paths_in_use(loaded, {}))
-      if (!used.is_written && !used.is_module) needed.push_back(std::move(used));
+      if (!used.is_written && !used.is_module) out.needed.push_back(std::move(used));
   }
-  if (std::vector<tfpp::LoadedFile> files = with_moved_headings(loaded); !files.empty())
-    loaded = tfpp::detail::DirectoryLoader::combined(path, std::move(files));
-  const bool is_whole = std::ranges::none_of(loaded.files(), &tfpp::LoadedFile::is_override);
   std::set<std::string> read;
-  bool has_native_file = false;
-  std::multimap<std::string, std::string> comments;
-  std::vector<std::string> files;
   for (const tfpp::LoadedFile& file : loaded.files()) {
     read.insert(file.path);
     if (file.document.kind() != tfpp::FileKind::configuration) continue;
-    has_native_file = has_native_file || is_native_file(file.document);
-    files.push_back(file.path);
-    for (const std::string& comment : comments_outside_blocks(file.document))
-      for (const std::string_view line : tfpp::detail::text::lines_of(comment))
-        comments.emplace(tfpp::detail::text::without_newline(line), file.path);
+    out.files.push_back(file.path);
+    out.is_native = out.is_native || is_native_file(file.document);
+    out.is_whole = out.is_whole && !file.is_override;
+    if (out.with_headings.empty() && tfpp::detail::Headings(file.document).exist())
+      out.with_headings = loaded.files();
   }
+  set_configuration(out, std::move(loaded));
   std::set<std::string> all = read;
   for (std::string& file : terraform_files(path, false)) all.insert(std::move(file));
   if (const std::string tests = path_below(path, "tests"); is_directory_path(tests)) {
     for (std::string& file : terraform_files(tests, false))
       if (!tfpp::detail::FileName(file).is_configuration()) all.insert(std::move(file));
   }
-  ComparedSide out{std::move(loaded).partial(),
-                   {},
-                   true,
-                   !all.empty(),
-                   has_native_file,
-                   path,
-                   std::move(needed),
-                   std::move(comments),
-                   std::move(files),
-                   is_whole};
-  // The headers are compared separately, so that the order of the files does not matter.
-  out.configuration.erase_comments();
+  out.has_files = !all.empty();
   for (const std::string& file : all) {
     const std::string relative = file.substr(path_below(path, "").size());
     const tfpp::detail::FileName name(relative);

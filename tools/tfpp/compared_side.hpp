@@ -40,6 +40,8 @@ struct ComparedSide {
   std::vector<std::string> files{};
   /// Whether it has every value of those files. An override drops some.
   bool is_whole = true;
+  /// The loaded files of a directory, if any of them has a heading between its blocks.
+  std::vector<tfpp::LoadedFile> with_headings{};
 };
 
 /// Reads a file or a directory.
@@ -47,6 +49,10 @@ struct ComparedSide {
 [[nodiscard]] ComparedSide side_at(const std::string& path,
                                    const std::optional<tfpp::Target>& target, TreePaths& paths,
                                    ErrorText errors);
+
+/// Moves the headings of both sides into their blocks, where a conversion puts them, if one side
+/// may be the conversion of the other.
+void align_headings(ComparedSide& before, ComparedSide& after);
 
 /// Returns whether a file was loaded from native syntax.
 [[nodiscard]] bool is_native_file(const tfpp::Document& file);

@@ -18,6 +18,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <iostream>
 #include <map>
 #include <optional>
@@ -89,27 +90,32 @@ std::optional<tfpp::Document> backend_settings(const std::string& name, const st
   if (!tfpp::detail::is_backend_file(name) || !is_regular_file(path)) return std::nullopt;
   const tfpp::Syntax syntax = name.ends_with(".json") ? tfpp::Syntax::json : tfpp::Syntax::native;
   tfpp::Loaded file = tfpp::load_file(path, {.kind = tfpp::FileKind::backend, .syntax = syntax});
-  const auto is_setting = [](const tfpp::ArgumentView& one) {
-    return std::ranges::any_of(tfpp::detail::backend_names, [&](const auto& backend) {
+  if (!file) return std::nullopt;
+  const auto settings = tfpp::detail::DocumentAccess::header(file.partial()).arguments();
+  const auto has_settings = [&](const tfpp::detail::BackendNames& backend) {
+    return std::ranges::all_of(settings, [&](const tfpp::ArgumentView& one) {
       return tfpp::grammar::has_word(backend.settings, one.name);
     });
   };
-  const auto settings = tfpp::detail::DocumentAccess::header(file.partial()).arguments();
-  if (!file || settings.empty() || !std::ranges::all_of(settings, is_setting)) return std::nullopt;
+  if (tfpp::file_kind(name) != tfpp::FileKind::backend &&
+      (settings.empty() || std::ranges::none_of(tfpp::detail::backend_names, has_settings)))
+    return std::nullopt;
   return std::move(file).partial();
 }
 
 /// Returns the sign for each file of a needed path that differs, by its name below that path.
-std::map<std::string, char> differing_files(const NeededPath& needed,
-                                            const std::filesystem::path& before,
-                                            const std::filesystem::path& after) {
+/// @param is_skipped Takes such a name.
+std::map<std::string, char> differing_files(
+    const NeededPath& needed, const std::filesystem::path& before,
+    const std::filesystem::path& after, const std::function<bool(const std::string&)>& is_skipped) {
   const auto below = [](const std::filesystem::path& path, const std::string& name) -> std::string {
     return tfpp::PathText(name.empty() ? path : path / filesystem_path(name));
   };
   std::map<std::string, char> signs;
-  for (const std::string& name : files_at(before, needed.pattern)) signs[name] = '-';
+  for (const std::string& name : files_at(before, needed.pattern))
+    if (!is_skipped(name)) signs[name] = '-';
   for (const std::string& name : files_at(after, needed.pattern)) {
-    if (signs.try_emplace(name, '+').second) continue;
+    if (is_skipped(name) || signs.try_emplace(name, '+').second) continue;
     signs[name] = '~';
     if (!bytes_differ(below(before, name), below(after, name))) signs.erase(name);
   }
@@ -150,7 +156,8 @@ class TreeComparison {
       if (old_.modules.contains(name)) add_module_of_trees(name);
     for (const FileTree::Paths& lone : {new_.modules, old_.modules})
       for (const auto& [name, path] : lone) add_module_of_trees(name);
-    for_each_change(old_, new_, compared_, [this](const TreeChange& change) { add(change); });
+    for_each_change(old_, new_, compared_,
+                    [this](const TreeChange& change) { add_other_file(change); });
   }
 
   /// @param name What the report calls the module. It is empty for the one that the user has named.
@@ -163,6 +170,7 @@ class TreeComparison {
       print_failure(CommandError(no_module_text(old_path) + recursion_advice(old_path)));
       throw CommandError(no_module_text(new_path) + recursion_advice(new_path));
     }
+    align_headings(before, after);
     const auto renames = renamed_modules(before, after);
     if (options_.comments && !options_.only_addresses && before.is_native && after.is_native)
       note_moved_comments(before.configuration, after.configuration);
@@ -212,7 +220,7 @@ class TreeComparison {
                                new_.configured.contains(after);
     if (!is_configured && !(old_.has_directory(name) && new_.has_directory(name))) return;
     if (std::exchange(modules_[name], true)) return;
-    report_.continue_at(name);
+    report_.sort_under(name);
     add(before, after, name);
   }
 
@@ -237,24 +245,25 @@ class TreeComparison {
   }
 
   void add_rename(const std::string& from, const std::string& to) {
-    if (!old_.modules.contains(from) || new_.modules.contains(from) || modules_[from] ||
-        !new_.modules.contains(to) || old_.modules.contains(to) || modules_[to])
+    if (from == "." || to == "." || !old_.modules.contains(from) || new_.modules.contains(from) ||
+        modules_[from] || !new_.modules.contains(to) || old_.modules.contains(to) || modules_[to])
       return;
     old_.rename(from, to, new_);
-    report_.continue_at(to);
+    report_.sort_under(to);
     report_.add_line("~ directory", tfpp::detail::joined({to, " (renamed from ", from, ")"}));
     add_module_of_trees(to);
   }
 
-  void add(const TreeChange& change) {
+  void add_other_file(const TreeChange& change) {
     const auto& [sign, name, is_directory] = change;
+    if (listed_.contains(name)) return;
     const std::string start = sign + std::string(is_directory ? " directory" : " file");
-    report_.continue_at(is_directory ? name : name_in(name, ".."));
+    report_.sort_under(is_directory ? name : name_in(name, ".."));
     if (sign != '-' && !is_directory) {
       const std::string& path = new_.files.at(name);
       auto before = sign == '+' ? tfpp::detail::DocumentAccess::make(tfpp::FileKind::backend)
                                 : backend_settings(name, old_.files.at(name));
-      if (auto after = backend_settings(name, path); before && after)
+      if (auto after = backend_settings(name, path); before && after && !equal(*before, *after))
         return report_.add_changes(start, name, {*std::move(before), *std::move(after), path});
     }
     report_.add_line(start, name);
@@ -294,6 +303,9 @@ class TreeComparison {
     auto old_file = backend_settings(before.name, before.path);
     auto new_file = backend_settings(after.name, after.path);
     if (!old_file || !new_file) {
+      // Terraform accepts blocks in such a file, but tfpp does not load them.
+      if (tfpp::file_kind(after.name) == tfpp::FileKind::backend)
+        return report_.add_line("~ file", after.name);
       old_file = valid_file(before.path, {}, options_.hiding_schemas, options_.errors());
       new_file = valid_file(after.path, {}, options_.hiding_schemas, options_.errors());
     }
@@ -318,7 +330,7 @@ class TreeComparison {
     const std::string old_file = path_below(before, name);
     const std::string new_file = path_below(after, name);
     if (is_regular_file(old_file) && is_regular_file(new_file) &&
-        read_text(old_file) != read_text(new_file) && files_.insert(identity_of(new_file)).second)
+        read_text(old_file) != read_text(new_file) && listed_.insert(name_in(folder, name)).second)
       report_.add_line("~ file", name_in(folder, name));
   }
 
@@ -327,8 +339,15 @@ class TreeComparison {
     const std::string relative = tfpp::PathText(path_from(owner.directory, needed.path));
     const std::string in_tree = name_in(folder, relative);
     const bool is_module = needed.is_module && needed.pattern.empty();
-    if (is_module ? modules_.contains(in_tree)
-                  : old_.searched.contains(in_tree) || new_.searched.contains(in_tree))
+    // With two trees, only what they leave out remains, and the bytes of Terraform's own files.
+    const auto is_in_trees = [&](const std::string& file) {
+      const std::string name = name_in(in_tree, file);
+      return (old_.first_names.contains(name) || new_.first_names.contains(name)) &&
+             (tfpp::detail::FileName(name).suffixes == nullptr || needed.is_in_called_module);
+    };
+    if (is_module
+            ? modules_.contains(in_tree)
+            : is_in_trees("") || (needed.is_unknown(owner.directory) && modules_.contains(in_tree)))
       return;
     const std::string old_path = tfpp::detail::ModuleFolders::path_of(before.directory, relative);
     const std::string new_path = tfpp::detail::ModuleFolders::path_of(after.directory, relative);
@@ -339,6 +358,12 @@ class TreeComparison {
     // A path is the value of an argument.
     const std::string place = "named in " + needed.place;
     const std::string name = options_.only_addresses ? place : in_tree;
+    // A link may lead to a module of the trees.
+    if (is_module && !new_top_.empty() &&
+        modules_.contains(
+            name_in({}, tfpp::PathText(path_from(identity_of(new_top_),
+                                                 filesystem_path(identity_of(new_path)))))))
+      return;
     if (is_module) return add(old_path, new_path, name, /*is_called=*/true);
     if (needed.pattern.empty() && (reads_files(old_path) || reads_files(new_path)))
       add_needed({filesystem_path(owner.directory), false, needed.place, "*"}, owner, before, after,
@@ -349,9 +374,8 @@ class TreeComparison {
                                 " is computed, so all files that both directories have were "
                                 "compared, but none outside them");
     }
-    for (const auto& [file, sign] :
-         differing_files(needed, filesystem_path(old_path), filesystem_path(new_path))) {
-      const std::string path = file.empty() ? new_path : path_below(new_path, file);
+    for (const auto& [file, sign] : differing_files(needed, filesystem_path(old_path),
+                                                    filesystem_path(new_path), is_in_trees)) {
       // A pattern, or a path to the module's own directory, may also match the files that are
       // compared by their meaning.
       const tfpp::detail::FileName known(file);
@@ -361,7 +385,8 @@ class TreeComparison {
       const bool is_compared =
           !needed.is_module && ((known.is_configuration() && !needed.pattern.empty()) ||
                                 (known.suffixes != nullptr && is_beside));
-      if (is_compared || (is_unknown && sign != '~') || !files_.insert(identity_of(path)).second)
+      if (is_compared || (is_unknown && sign != '~') ||
+          !listed_.insert(name_in(in_tree, file)).second)
         continue;
       const std::string shown =
           file.empty() || options_.only_addresses ? name : name_in(name, file);
@@ -385,8 +410,8 @@ class TreeComparison {
   /// The pairs of modules, and the needed paths with their patterns, that have been compared.
   std::set<std::string> seen_{};
   std::set<std::tuple<std::string, std::string, bool>> needed_{};
-  /// The other files that the report lists.
-  std::set<std::string> files_{};
+  /// The names of the files that have a line because a configuration needs them.
+  std::set<std::string> listed_{};
 };
 
 }  // namespace

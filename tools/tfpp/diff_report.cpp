@@ -48,7 +48,7 @@ std::string heading_of(const std::string& start, const std::string& name) {
 }  // namespace
 
 void DiffReport::add_line(const std::string& start, const std::string& name) {
-  parts_.emplace(place_, Part{.heading = heading_of(start, name)});
+  parts_.emplace(directory_, Part{.heading = heading_of(start, name)});
 }
 
 void DiffReport::add_changes(const std::string& start, const std::string& name, Versions versions) {
@@ -61,7 +61,7 @@ void DiffReport::add_changes(const std::string& start, const std::string& name, 
     return;
   }
   ++changed_;
-  parts_.emplace(place_, Part{heading_of(start, name), name, std::move(versions)});
+  parts_.emplace(directory_, Part{heading_of(start, name), name, std::move(versions)});
 }
 
 void DiffReport::add_module(const std::string& path, const std::vector<std::string>& known) {
@@ -71,12 +71,12 @@ void DiffReport::add_module(const std::string& path, const std::vector<std::stri
 
 void DiffReport::prepare(FolderSecrets& secrets) const {
   if (options_.hiding_schemas != options_.schemas.get()) secrets.keep_guesses();
-  secrets.expect_shown(known_files_);
+  secrets.skip_files(known_files_);
   for (const std::string& path : modules_) secrets.add_module_of(filesystem_path(path));
   for (const Versions& one : unchanged_) secrets.add_file(one.path, one.after);
   // The report on a part adds the secrets of that part itself.
   bool is_first = true;
-  for (const auto& [place, part] : parts_) {
+  for (const auto& [directory, part] : parts_) {
     if (!part.versions || std::exchange(is_first, false)) continue;
     secrets.add_versions(part.versions->path, part.versions->before, part.versions->after);
   }
@@ -106,7 +106,7 @@ std::string DiffReport::finish() const {
     return tfpp::detail::with_conformed(one.before, one.after, options_, compare);
   };
   Report report;
-  for (const auto& [place, part] : parts_) {
+  for (const auto& [directory, part] : parts_) {
     if (!part.versions) {
       report.push_back({.text = part.heading});
     } else if (part.name.empty()) {

@@ -41,7 +41,7 @@ class DiffReport {
   explicit DiffReport(const Comparison& options) : options_(options) {}
 
   /// Makes the following parts stand where the directory `name` comes in alphabetical order.
-  void continue_at(std::string name) { place_ = std::move(name); }
+  void sort_under(std::string name) { directory_ = std::move(name); }
 
   /// Adds a line such as `+ file motd.tftpl`, which starts with `start`.
   void add_line(const std::string& start, const std::string& name);
@@ -67,7 +67,7 @@ class DiffReport {
   void prepare(tfpp::detail::FolderSecrets& secrets) const;
 
   const Comparison& options_;
-  std::string place_{};
+  std::string directory_{};
   std::multimap<std::string, Part> parts_{};
   std::size_t changed_ = 0;
   /// They only tell which values are secret.

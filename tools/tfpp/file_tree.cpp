@@ -28,10 +28,9 @@ using tfpp::detail::FileName;
   throw CommandError(tfpp::detail::joined({"cannot read ", path, ": ", system::error_text(error)}));
 }
 
-/// Returns whether a name is that of a tool's own data, a plan or a source map.
-bool is_left_out(std::string_view name) {
-  return tfpp::detail::is_tool_data(name) || name == tfpp::detail::local_workspaces.fallback ||
-         name == "tfplan" || name == "tfplan.json" || name == "plan.out" ||
+/// Returns whether the name of a file is that of a plan or a source map.
+bool is_plan_or_source_map(std::string_view name) {
+  return name == "tfplan" || name == "tfplan.json" || name == "plan.out" ||
          name.ends_with(".tfplan") ||
          (name.ends_with(".map") && FileName(name.substr(0, name.rfind('.'))).suffixes != nullptr);
 }
@@ -90,19 +89,19 @@ void FileTree::add_directory(const std::string& path, const std::string& prefix,
     fail_to_read(path, errno);
   if (!prefix.empty() && entries.contains("CMakeCache.txt")) return;
   const std::string name = prefix.empty() ? "." : prefix.substr(0, prefix.size() - 1);
-  searched.insert(name);
   for (const std::string& entry : entries) {
-    if (is_left_out(entry)) continue;
+    if (tfpp::detail::is_tool_data(entry) || entry == tfpp::detail::local_workspaces.fallback)
+      continue;
     const std::string below = path_below(path, entry);
     const bool is_directory = is_directory_path(below);
     if (is_directory && !system::is_link(below)) {
       add_directory(below, prefix + entry + '/', is_hidden || entry.starts_with('.'));
       continue;
     }
+    if (is_plan_or_source_map(entry)) continue;
     files.emplace(prefix + entry, below);
-    if (is_directory) continue;
-    searched.insert(prefix + entry);
-    if (is_hidden || entry.starts_with('.')) continue;
+    first_names.insert(prefix + entry);
+    if (is_directory || is_hidden || entry.starts_with('.')) continue;
     const FileName file(entry);
     if (file.is_configuration()) configured.insert(path);
     if (file.is_configuration() || tfpp::detail::holds_values(file.kind))

@@ -37,16 +37,26 @@ class SecretFilter {
            text.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ_") == std::string_view::npos;
   }
 
-  /// Returns whether a secret is so unlike a word or a name that any equal text is a copy of it.
-  /// @param is_whole False for a part of a string, which is often plain text such as `https://`.
-  static bool is_distinctive(std::string_view secret, bool is_whole) noexcept {
+  /// Returns whether a secret is so unlike a word, a name or a number that any equal text is a copy
+  /// of it.
+  static bool is_distinctive(std::string_view secret) noexcept {
+    constexpr std::size_t longest_number = 12;
     if (secret.ends_with('\n')) secret.remove_suffix(1);
-    constexpr std::string_view digits = "0123456789";
-    constexpr std::size_t none = std::string_view::npos;
     return secret.size() >= shortest_part && !is_like_name(secret) &&
-           (is_whole ||
-            (secret.find_first_of(" \n-_.:/") == none && secret.find_first_of(digits) != none &&
-             secret.find_first_not_of(digits) != none));
+           (secret.size() > longest_number || !consists_of(secret, digits));
+  }
+
+  /// Returns whether a text that a secret is computed from may be the secret part. Most are plain,
+  /// such as `https://`, `eu-west-1a` or `t3.micro`.
+  static bool may_be_password(std::string_view text) noexcept {
+    constexpr std::size_t longest_code = 3;
+    if (text.find_first_of(" \n\"/:") != std::string_view::npos) return false;
+    for (std::size_t at = 0, end = 0; end != std::string_view::npos; at = end + 1) {
+      const std::string_view word = text.substr(at, (end = text.find_first_of("-_.", at)) - at);
+      if (word.size() > longest_code && !is_like_name(word) && !consists_of(word, digits))
+        return true;
+    }
+    return false;
   }
 
   /// Replaces the escapes of JSON and of templates.
@@ -80,13 +90,12 @@ class SecretFilter {
 
   /// Adds those secrets of `other` that `text` contains, with or without escapes.
   void add_found(const SecretFilter& other, std::string_view text) {
-    for (std::size_t at = 0; at < text.size(); ++at) add(other.secret_at_start(text.substr(at)));
+    add_whole_copies(other, text);
     if (!text.contains('\\') && !text.contains("$${") && !text.contains("%%{")) return;
     // JSON inside an expression is escaped twice.
     const std::string plain = unescaped(text);
-    for (const std::string& form : {plain, unescaped(plain)})
-      for (std::size_t at = 0; at < form.size(); ++at)
-        add(other.secret_at_start(std::string_view(form).substr(at)));
+    add_whole_copies(other, plain);
+    add_whole_copies(other, unescaped(plain));
   }
 
   /// Returns a filter for the secrets of both.
@@ -125,6 +134,20 @@ class SecretFilter {
 
  private:
   static constexpr std::size_t longest_start = 32;
+  static constexpr std::string_view digits = "0123456789";
+
+  static bool consists_of(std::string_view text, std::string_view characters) noexcept {
+    return text.find_first_not_of(characters) == std::string_view::npos;
+  }
+
+  /// The start of a secret is not enough here, because ARNs and URLs share theirs.
+  void add_whole_copies(const SecretFilter& other, std::string_view text) {
+    for (; !text.empty(); text.remove_prefix(1)) {
+      for (std::size_t size = other.secret_at_start(text).size(); size != 0 && size <= longest;
+           ++size)
+        if (other.wholes_.contains(text.substr(0, size))) add(text.substr(0, size));
+    }
+  }
 
   /// Returns the one of `starts_` that `text` begins with, or nothing.
   /// @pre `text` is not empty.

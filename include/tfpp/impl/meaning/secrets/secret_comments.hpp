@@ -84,9 +84,11 @@ class SecretComments {
   Part part_for(std::string_view text, const Body& body) {
     const Part part = graph_.add();
     const bool is_code = has_code(text);
+    const bool names_secret = mentions_secret(text);
+    // A value may be a copy of a password in the comment.
+    if (SecretExpressions::Context alone; names_secret) expressions_.add_literal(text, alone);
     // A variable file may once have set a variable that is no longer declared.
-    if (mentions_secret(text) || body.stores_secret || (is_code && body.holds_values))
-      graph_.mark(part);
+    if (names_secret || body.stores_secret || (is_code && body.holds_values)) graph_.mark(part);
     if (is_code) link_names(text, part);
     return part;
   }

@@ -74,7 +74,8 @@ class SecretGraph {
   void link(Part user, Role role, Part used, Path path = {}) {
     const Link added{&kept(std::move(path)), role};
     links_.add(user, used, added);
-    for (const Marks marks : {Marks::certain, Marks::with_guesses, Marks::spreading})
+    for (const Marks marks :
+         {Marks::certain, Marks::with_guesses, Marks::spreading, Marks::operand})
       for (const Path& secret : secret_paths(user, marks)) follow(used, added, secret, marks);
     if (parts_[used].has_login) spread_login(user);
     spread();
@@ -142,9 +143,13 @@ class SecretGraph {
   static constexpr std::size_t most_paths = 32;
   static constexpr std::size_t longest_path = 8;
 
-  /// Which marks count. A guess rests on what providers usually keep secret. The last kind has
-  /// the marks and guesses with `Copies::hidden`.
-  enum class Marks : std::uint8_t { certain, with_guesses, spreading };
+  /// Which marks count. A guess rests on what providers usually keep secret.
+  enum class Marks : std::uint8_t {
+    certain,
+    with_guesses,
+    spreading,  ///< The marks and guesses with `Copies::hidden`.
+    operand,    ///< What those become in the parts that a secret is computed from.
+  };
 
   struct Link {
     const Path* path;
@@ -155,7 +160,7 @@ class SecretGraph {
     std::size_t text = 0;
     std::uint32_t text_size = 0;
     /// For each kind of `Marks`, an index in `secret_paths_`.
-    std::uint32_t secret_paths[3]{};
+    std::uint32_t secret_paths[4]{};
     bool is_whole_text = false;
     bool is_login = false;
     /// Whether the part is a login, or one flows into it.
@@ -203,6 +208,7 @@ class SecretGraph {
 
   /// Passes on the `secret` path of a value to one of its parts.
   void follow(Part used, const Link& link, const Path& secret, Marks marks) {
+    if (marks == Marks::spreading && link.role == Role::operand) marks = Marks::operand;
     if (auto path = path_behind(link, secret)) pending_.push_back({used, std::move(*path), marks});
   }
 
@@ -228,7 +234,8 @@ class SecretGraph {
   void add_secret_text(Part part, Marks marks) {
     const std::string_view text = text_of(part);
     const bool is_whole_text = parts_[part].is_whole_text;
-    if (marks == Marks::spreading && SecretFilter::is_distinctive(text, is_whole_text))
+    if (marks >= Marks::spreading && SecretFilter::is_distinctive(text) &&
+        ((marks == Marks::spreading && is_whole_text) || SecretFilter::may_be_password(text)))
       spreading_texts_.add(text);
     if (marks != Marks::with_guesses || !is_whole_text) return;
     texts_.add(text);

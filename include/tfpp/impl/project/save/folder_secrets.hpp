@@ -70,18 +70,17 @@ class FolderSecrets {
   }
 
   void add_folder(const std::filesystem::path& folder) {
-    const std::string real = PathText(real_path(folder.lexically_normal()));
+    const std::string real = real_folder(folder);
     if (seen_.insert(real).second) pending_.push_back(real + '/');
     add_manifest(real);
   }
 
   /// Says that the added documents hold all of these files, so that they need not be read again.
-  void expect_shown(const std::vector<std::string>& files) {
+  void skip_files(const std::vector<std::string>& files) {
     for (const std::string& file : files) {
       const std::filesystem::path path = filesystem_path(file);
-      shown_files_.insert(
-          joined({PathText(real_path((path.parent_path() / ".").lexically_normal())), "/",
-                  PathText(path.filename())}));
+      skipped_files_.insert(
+          joined({real_folder(path.parent_path()), "/", PathText(path.filename())}));
     }
   }
 
@@ -123,6 +122,10 @@ class FolderSecrets {
   [[nodiscard]] bool lacks_declaration() noexcept { return index_.all().lacks_declaration(); }
 
  private:
+  static std::string real_folder(const std::filesystem::path& folder) {
+    return PathText(real_path((folder / ".").lexically_normal()));
+  }
+
   /// Adds a file, and the modules that it calls from `path`.
   void add(const std::string& path, const Document& file,
            void (SecretIndex::*enter)(const Document&, const SecretSources&)) {
@@ -134,7 +137,7 @@ class FolderSecrets {
         add_folder(filesystem_path(path).parent_path() /
                    filesystem_path(local_source_path(source)));
     }
-    if (!calls.empty()) add_manifest(PathText(filesystem_path(path).parent_path() / "."));
+    if (!calls.empty()) add_manifest(real_folder(filesystem_path(path).parent_path()));
     const ModuleSchemas described(
         file, schemas_, {},
         keeps_guesses_ ? ModuleSchemas::Versions::ignored : ModuleSchemas::Versions::enforced);
@@ -191,7 +194,7 @@ class FolderSecrets {
       pending_.pop_back();
       system::for_each_entry(folder, [&](std::string_view name) {
         const std::string path = joined({folder, name});
-        if (FileName(name).is_configuration() && !shown_files_.contains(path) &&
+        if (FileName(name).is_configuration() && !skipped_files_.contains(path) &&
             system::type_of(path) != system::FileType::other)
           add_file(path, load_file(path).partial());
       });
@@ -211,7 +214,7 @@ class FolderSecrets {
   std::map<std::string, std::unique_ptr<FolderSecrets>> installed_{};
   /// For such a result, the sources that lead to it. They may form a cycle.
   std::set<std::string, std::less<>> callers_{};
-  std::set<std::string> shown_files_{};
+  std::set<std::string> skipped_files_{};
   std::set<std::string> seen_{};
   std::vector<std::string> pending_{};
 };

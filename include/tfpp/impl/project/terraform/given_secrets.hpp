@@ -22,8 +22,7 @@ class GivenSecrets {
     if (is_secret && value.is_text() && !value.text().empty()) {
       std::string quoted = joined({"\"", value.text(), "\""});
       // A word may also be a part of Terraform's own sentence.
-      if (SecretFilter::is_distinctive(value.text(), /*is_whole=*/true))
-        texts_.emplace(value.text());
+      if (SecretFilter::is_distinctive(value.text())) texts_.emplace(value.text());
       texts_.insert(std::move(quoted));
     }
     for (const ValueRef element : value.elements()) add(element, is_secret);
