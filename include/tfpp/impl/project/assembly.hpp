@@ -300,6 +300,7 @@ class Assembly {
     for_each_folder([&](const std::string& folder, const std::vector<ModuleFile>& files,
                         const OtherFiles* others) {
       std::vector<const Document*> module;
+      module.reserve(files.size());
       for (const ModuleFile& file : files) module.push_back(&*file.document);
       try {
         detail::reject_mistakes(module, others);
