@@ -10,6 +10,7 @@
 
 #include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace authors_meaning_tests {
@@ -112,6 +113,14 @@ BOOST_AUTO_TEST_CASE(a_key_without_a_value_does_not_override_the_default_of_a_te
       render_template(model, yaml("v: null").as<Object>()).at("output.o").at("value").is_null());
 }
 #endif
+
+BOOST_AUTO_TEST_CASE(a_moved_from_value_throws) {
+  std::vector<LoadedValue> values{load_value_text(R"({"a": 1})")};
+  const LoadedValue taken = std::move(values[0]);
+  BOOST_TEST(taken.as<Object>().size() == 1U);
+  BOOST_TEST(rejects([&] { return values[0].as<Object>(); }, {"moved from"}));
+  BOOST_TEST(rejects([&] { return values[0].at("a"); }, {"moved from"}));
+}
 
 BOOST_AUTO_TEST_SUITE_END()
 

@@ -46,8 +46,14 @@ inline std::unique_ptr<DataText> parsed_data(const Source& source, bool ignores_
   return is_broken_json && !other->has_value() ? std::move(file) : std::move(other);
 }
 
+inline void reject_moved_from(std::size_t layers) {
+  if (layers == 0)
+    fail({"this LoadedValue has been moved from; use the object that it was moved to"});
+}
+
 TFPP_INLINE OpenData::OpenData(const Source* layers, std::size_t count, bool ignores_unknown_keys,
                                const MemberNames* columns, bool is_struct, bool keeps_anchor_keys) {
+  reject_moved_from(count);
   std::vector<std::unique_ptr<DataText>> files(count);
   // A layer of comments alone is an empty object, which changes nothing.
   for (std::size_t i = 0; i < count; ++i)
@@ -64,6 +70,7 @@ TFPP_INLINE void OpenData::throw_problems() const { data_->throw_problems(); }
 
 TFPP_INLINE SettingPlace find_setting(const std::vector<Source>& layers, const Memo& index,
                                       std::initializer_list<SettingStep> steps) {
+  reject_moved_from(layers.size());
   const std::scoped_lock lock(memo_mutex());
   if (index.content.empty()) {
     SettingLines lines;
