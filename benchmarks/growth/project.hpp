@@ -161,11 +161,56 @@ inline Seconds save_roots(int count) {
   return timed([&] { save(2); });
 }
 
+/// Times the first save of resources that each have a flag in a variable file.
+inline Seconds save_flags(int count) {
+  tfpp::Root root("app");
+  tfpp::VariableValues values;
+  for (int i = 0; i < count; ++i) {
+    const std::string flag = numbered("on#", i);
+    root.add(tfpp::Variable(flag).default_(false),
+             tfpp::Resource("terraform_data", flag).count(tfpp::cond(tfpp::var(flag), 1, 0)));
+    values.set(flag, true);
+  }
+  const tfpp::TemporaryDirectory directory;
+  return timed([&] { tfpp::Project().add(root.values(values)).save(directory.path()); });
+}
+
+/// Times the first save of files with one resource each.
+inline Seconds save_files(int count) {
+  tfpp::Root root("app");
+  for (int i = 0; i < count; ++i)
+    root.file(numbered("a#.tf.json", i),
+              tfpp::Document().add(tfpp::Resource("terraform_data", numbered("a#", i))));
+  const tfpp::TemporaryDirectory directory;
+  return timed([&] { tfpp::Project().add(root).save(directory.path()); });
+}
+
+/// Times a save that accepts the loss of each instance by its address.
+inline Seconds save_exact_answers(int count) {
+  const tfpp::TemporaryDirectory directory;
+  const auto save = [&](const tfpp::Object& keys, const tfpp::ProjectOptions& options) {
+    tfpp::Project()
+        .add(tfpp::Root("app").add(tfpp::Resource("terraform_data", "a").for_each(keys)))
+        .save(directory.path(), options);
+  };
+  tfpp::Object keys{{"kept", 0}};
+  tfpp::ProjectOptions answers;
+  for (int i = 0; i < count; ++i) {
+    keys.set(numbered("k#", i), i);
+    answers.accepted_losses.push_back(numbered("app:terraform_data.a[\"k#\"]", i));
+  }
+  save(keys, {});
+  return timed([&] { save({{"kept", 0}}, answers); });
+}
+
 inline Comparisons project_comparisons() {
   return {
       linear("project/plan_linked_instances", plan_linked_instances, 1'000),
       linear("project/plan_chain", plan_chain, 1'500),
       linear("project/plan_mocked_instances", plan_mocked_instances, 2'000),
+      linear("project/save_flags", save_flags, 800),
+      linear("project/save_files", save_files, 2'000),
+      linear("project/save_exact_answers", save_exact_answers, 1'000),
       linear("project/save_moves", save_moves, 400),
       linear("project/moves_of_long_for_each", moves_of_long_for_each, 2000),
       linear("project/moves_with_splat", moves_with_splat, 1000),

@@ -110,7 +110,7 @@ class AcceptedList {
     entries_.reserve(entries.size());
     for (const std::string& given : entries) {
       const std::optional<InstanceAddress>& address = entries_.emplace_back(given).address();
-      (address ? by_block_[address->steps.front().name] : others_).push_back(entries_.size() - 1);
+      (address ? by_step_[rarest_step_of(*address)] : others_).push_back(entries_.size() - 1);
     }
   }
 
@@ -131,9 +131,16 @@ class AcceptedList {
         if (entries_[i].covers(root, address) && note(i)) out.push_back(&entries_[i]);
     };
     consider(others_);
-    const std::size_t second_dot = address.find_first_of(".[", address.find('.') + 1);
-    for (const std::string& key : {address.substr(0, second_dot), root})
-      if (const auto own = by_block_.find(key); own != by_block_.end()) consider(own->second);
+    std::set<std::string> steps{root};
+    if (const auto parsed = InstanceAddress::parse(exact_entry_for(address)))
+      for (const InstanceAddress::Step& step : parsed->steps)
+        steps.insert({step.name, step.name + step.key});
+    std::vector<std::size_t> candidates;
+    for (const std::string& step : steps)
+      if (const auto own = by_step_.find(step); own != by_step_.end())
+        candidates.insert(candidates.end(), own->second.begin(), own->second.end());
+    std::ranges::sort(candidates);
+    consider(candidates);
     return out;
   }
   bool covers(const std::string& root, const std::string& address) {
@@ -155,14 +162,21 @@ class AcceptedList {
   }
 
  private:
+  /// Returns a step that every address has which `entry` covers: the last one with a key, if any.
+  static std::string rarest_step_of(const InstanceAddress& entry) {
+    for (auto step = entry.steps.rbegin(); step != entry.steps.rend(); ++step)
+      if (step->key.find_first_of("\"0123456789") == 1) return step->name + step->key;
+    return entry.steps.back().name;
+  }
+
   bool note(std::size_t entry) {
     matched_.insert(entry);
     return true;
   }
 
   std::vector<AcceptedEntry> entries_{};
-  /// The indexes of the addresses by their first steps, and of the other entries.
-  std::map<std::string, std::vector<std::size_t>> by_block_{};
+  /// The indexes of the addresses by `rarest_step_of`, and of the other entries.
+  std::map<std::string, std::vector<std::size_t>> by_step_{};
   std::vector<std::size_t> others_{};
   std::set<std::size_t> matched_{};
   ByRoot<std::set<std::string>> exact_{};

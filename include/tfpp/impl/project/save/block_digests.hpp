@@ -3,8 +3,10 @@
 
 #include <tfpp/impl/project/refactor/inventory.hpp>
 #include <tfpp/impl/project/save/history.hpp>
+#include <tfpp/impl/project/save/variable_readers.hpp>
 
 #include <algorithm>
+#include <cstddef>
 #include <map>
 #include <numeric>
 #include <optional>
@@ -193,33 +195,91 @@ class RootDigester {
       const std::string name = file.path.substr(file.path.rfind('/') + 1);
       if (FileName(name).is_automatic()) files[name] = values_in(file.document);
     }
-    for (const auto& [block, effect] : effects_of(secret_defaults_, ""))
+    const VariableReaders readers((*version_.directory).partial());
+    for (const auto& [block, effect] : effects_of(secret_defaults_, "", readers))
       out_.blocks[block].open = fingerprint(out_.blocks[block].open + effect);
     for (const auto& [file, values] : files)
-      for (const auto& [block, effect] : effects_of(values, file))
+      for (const auto& [block, effect] : effects_of(values, file, readers))
         out_.blocks[block].by_file[file] = fingerprint(effect);
   }
 
+  /// Values that reach different blocks, so that one inventory describes the effect of each.
+  struct Trial {
+    VariableSources values{};
+    /// Says for each block of the root whether one of the values reaches it.
+    std::vector<bool> reaches{};
+    Descriptions found{};
+  };
+
+  /// Returns the index of the trial that now has the value.
+  std::size_t add_to(std::vector<Trial>& trials, const VariableSources::value_type& value,
+                     const VariableReaders::Blocks& blocks, std::size_t block_count) const {
+    const auto has_room = [&](const Trial& one) {
+      return !output_ && std::ranges::none_of(
+                             blocks, [&](const auto& block) { return one.reaches[block.second]; });
+    };
+    auto trial = std::ranges::find_if(trials, has_room);
+    if (trial == trials.end())
+      trial = trials.insert(trial, {.reaches = std::vector<bool>(block_count)});
+    trial->values.insert(value);
+    for (const auto& [address, index] : blocks) trial->reaches[index] = true;
+    return static_cast<std::size_t>(trial - trials.begin());
+  }
+
+  void describe(Trial& trial, const VariableReaders& readers) {
+    const std::vector<bool>* const given = version_.left_out;
+    std::vector<bool> left_out = given != nullptr ? *given : std::vector<bool>(readers.size());
+    for (const auto& [address, index] : readers.all())
+      if (!trial.reaches[index]) left_out[index] = true;
+    Deployment one = open_;
+    one.values = trial.values;
+    version_.left_out = &left_out;
+    trial.found = described(one);
+    version_.left_out = given;
+  }
+
+  /// Returns the keys of `usual_` that are in some blocks of the root.
+  [[nodiscard]] std::vector<std::string> described_in(const VariableReaders::Blocks& blocks) const {
+    if (output_) return {""};
+    std::vector<std::string> keys;
+    for (const auto& [address, index] : blocks) {
+      if (usual_.contains(address)) keys.push_back(address);
+      const std::string prefix = address + '.';
+      for (auto at = usual_.lower_bound(prefix);
+           at != usual_.end() && at->first.starts_with(prefix); ++at)
+        keys.push_back(at->first);
+    }
+    return keys;
+  }
+
   /// Returns text for each block that `values` change. A deployment may take any other variable
-  /// from elsewhere, so each value is tried with all the others open.
+  /// from elsewhere, so each block is described with one value, and all the others open.
   std::map<std::string, std::string> effects_of(const VariableSources& values,
-                                                const std::string& file) {
+                                                const std::string& file,
+                                                const VariableReaders& readers) {
+    std::vector<Trial> trials;
+    std::map<std::string, std::pair<std::size_t, std::vector<std::string>>> tried;
+    for (const auto& value : values) {
+      if (!value.second.exists() || !deciding_.contains(value.first) || usual_.empty()) continue;
+      const VariableReaders::Blocks blocks = readers.of(value.first);
+      tried[value.first] = {add_to(trials, value, blocks, readers.size()), described_in(blocks)};
+    }
+    for (Trial& trial : trials) describe(trial, readers);
     std::map<std::string, std::string> effects;
-    for (const auto& [name, value] : values) {
-      if (!value.exists() || !deciding_.contains(name)) continue;
+    for (const auto& [name, where] : tried) {
       const bool is_secret = secret_defaults_.contains(name);
+      const bool is_null = values.at(name).is_null();
       const auto recordable = is_secret ? &Description::addresses : &Description::digest;
-      Deployment one = open_;
-      one.values[name] = value;
-      Descriptions found = described(one);
-      for (const auto& [block, usual] : usual_) {
-        if (found[block].*recordable != usual.*recordable) {
-          effects[block] += joined({name, "=", found[block].*recordable});
-          add_instances(block, found[block], file + name, is_secret);
+      for (const std::string& block : where.second) {
+        const Description& found = trials[where.first].found[block];
+        if (found.*recordable != usual_[block].*recordable) {
+          effects[block] += joined({name, "=", found.*recordable});
+          add_instances(block, found, file + name, is_secret);
         }
-        if (is_secret && value.is_null()) out_.with_secrets.insert(block);
-        if (is_secret && !value.is_null()) note_secret(block, found[block]);
+        if (is_secret && !is_null) note_secret(block, found);
       }
+      if (is_secret && is_null)
+        for (const auto& [block, usual] : usual_) out_.with_secrets.insert(block);
     }
     return effects;
   }

@@ -123,10 +123,7 @@ class ProjectVersion {
     std::size_t count = 0;
     for (const InstanceAddress::Step& step : address.steps) {
       const LoadedDirectory& module = files_.load(root);
-      count += std::ranges::any_of(module.files(), [&](const LoadedFile& file) {
-        return !file.is_override && file.document.find(step.name) &&
-               saved_.is_generated(path_in(root, file.path.substr(file.path.rfind('/') + 1)));
-      });
+      count += generated_in(root).contains(step.name) ? 1U : 0U;
       if (step.is_module())
         root = called_folder(root, text_in(module.partial().find(step.name).argument("source")));
     }
@@ -147,7 +144,10 @@ class ProjectVersion {
 
   /// See `FolderPreview::amend`.
   void amend(const FileContents& files) {
-    if (!files.empty()) modules_.clear();
+    if (!files.empty()) {
+      modules_.clear();
+      generated_.clear();
+    }
     files_.amend(files);
   }
 
@@ -230,6 +230,20 @@ class ProjectVersion {
   }
 
  private:
+  /// Returns the addresses of the blocks in the generated files of a folder.
+  const std::set<std::string>& generated_in(const std::string& folder) {
+    const auto [addresses, is_new] = generated_.try_emplace(folder);
+    if (!is_new) return addresses->second;
+    for (const LoadedFile& file : files_.load(folder).files()) {
+      if (file.is_override ||
+          !saved_.is_generated(path_in(folder, file.path.substr(file.path.rfind('/') + 1))))
+        continue;
+      for (const BlockView& block : file.document.blocks())
+        addresses->second.insert(address_after({}, block));
+    }
+    return addresses->second;
+  }
+
   /// Decides about a folder with generated files that is no root in `next`.
   bool was_root(const std::string& path, ProjectVersion& next) {
     const auto& recorded = saved_.history().states;
@@ -273,6 +287,7 @@ class ProjectVersion {
   std::set<std::string> partial_backends_{};
   std::map<std::string, std::vector<bool>> left_out_{};
   std::map<std::string, std::shared_ptr<const CheckedModule>> modules_{};
+  std::map<std::string, std::set<std::string>> generated_{};
   /// The roots that only the other version has, or that an earlier one had.
   std::set<std::string> others_{};
   RootOutputs outputs_{[this](const std::string& path) { return root(path); }};
