@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <cstring>
 #include <string_view>
 
 /// A string or expression is *suspect* if the program may have made a mistake in it that only the
@@ -30,7 +31,9 @@ struct Suspect {
 
 /// Returns whether `text` may be the address of a variable or a local value.
 TFPP_ALWAYS_INLINE inline bool starts_like_address(std::string_view text) noexcept {
-  return text.starts_with("var.") || text.starts_with("local.");
+  // This runs for every string, and g++ does not inline `starts_with` there.
+  return (text.size() > 4 && std::memcmp(text.data(), "var.", 4) == 0) ||
+         (text.size() > 6 && std::memcmp(text.data(), "local.", 6) == 0);
 }
 
 /// Returns `Suspect::text` if `text` `starts_like_address`, or if a `${` or `%{` in it is followed
