@@ -239,6 +239,20 @@ BOOST_AUTO_TEST_CASE(a_shared_change_quotes_no_hidden_value) {
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_very_long_flat_list_in_json_is_reported_as_text_without_its_secret) {
+  const auto report = [](const std::string& start) {
+    const auto version = [&](char last) {
+      std::string text = start + R"("a":[)";
+      for (int i = 0; i < 11'000; ++i) text += "0,";
+      return Document().add(Locals().set("v", text + last + "]}"));
+    };
+    return diff(version('1'), version('2')).text();
+  };
+  const std::string plain = report("{");
+  BOOST_TEST((plain.contains("0,2]}") && plain.size() < 1000U), plain.substr(0, 1000));
+  BOOST_TEST(!report(R"({"credentials":{"k":"quince"},)").contains("quince"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace compare_secrets_tests

@@ -193,7 +193,7 @@ class ReportedExpression::JsonReader {
     }
   }
 
-  /// Returns false if the source is not valid.
+  /// Returns false if the source is not valid, or if its parts would take too much memory.
   bool read_all(ReportedValue& value) { return read(source_.next(), value, 0) && source_.at_end(); }
 
  private:
@@ -202,6 +202,9 @@ class ReportedExpression::JsonReader {
   /// In a text of this many bytes, the collections up to the second size are folded.
   static constexpr std::size_t large_text = std::size_t{1} << 16U;
   static constexpr std::size_t small_collection = 4096;
+  /// A longer collection needs this many bytes for each part, or its text is not read as JSON.
+  static constexpr std::size_t long_collection = 10'000;
+  static constexpr std::size_t least_bytes_of_part = 32;
 
   [[nodiscard]] bool is_secret(const Token& token) const {
     if (is_secret_.empty()) return false;
@@ -218,7 +221,7 @@ class ReportedExpression::JsonReader {
     bool has_secret_key = false;
     if (token.kind == '{' || token.kind == '[') {
       value.kind = token.kind == '{' ? Kind::object : Kind::list;
-      if (depth == deepest || !read_parts(value, depth, has_secret_key)) return false;
+      if (depth == deepest || !read_parts(token, value, depth, has_secret_key)) return false;
       hash_parts(value);
       if (source_.source().size() >= large_text && !has_secret_key)
         fold(source_.read_since(token), value);
@@ -267,7 +270,8 @@ class ReportedExpression::JsonReader {
     return true;
   }
 
-  bool read_parts(ReportedValue& value, std::size_t depth, bool& has_secret_key) {
+  bool read_parts(const Token& opening, ReportedValue& value, std::size_t depth,
+                  bool& has_secret_key) {
     const char closing = value.kind == Kind::object ? '}' : ']';
     Token token = source_.next();
     if (token.kind == closing) return true;
@@ -280,6 +284,9 @@ class ReportedExpression::JsonReader {
         return false;
       }
       value.parts.push_back(std::move(part));
+      if (value.parts.size() > long_collection &&
+          source_.read_since(opening).size() < least_bytes_of_part * value.parts.size())
+        return false;
       token = source_.next();
       if (token.kind != ',') return token.kind == closing;
       token = source_.next();
