@@ -86,6 +86,8 @@ class Declarations {
     const grammar::BlockType& row = after.row();
     const bool unique = row.uniqueness == grammar::Uniqueness::labels && !row.ordered;
     if (unique && row.content != grammar::Content::closed) return;
+    if (row.uniqueness == grammar::Uniqueness::arguments && have_same_arguments(before, after))
+      return;
     const auto ignore = [](const Collision&) {};
     Tape old_names;
     Tape new_names;
@@ -162,6 +164,15 @@ class Declarations {
     return {names.bytes_at(0), names.bytes_at(names.size())};
   }
 
+  static bool have_same_arguments(BlockRef before, BlockRef after) noexcept {
+    const auto now = after.items().arguments();
+    auto next = now.begin();
+    for (const ArgumentRef old : before.items().arguments()) {
+      if (next == now.end() || (*next).name() != old.name()) return false;
+      ++next;
+    }
+    return next == now.end();
+  }
   static bool same_names(const Tape& a, const Tape& b) noexcept {
     return names_on(a).bytes() == names_on(b).bytes();
   }

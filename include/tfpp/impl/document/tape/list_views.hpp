@@ -44,7 +44,7 @@ struct ExtendedList {
   friend void emit_value(ValueSink& sink, const ExtendedList& list) {
     sink.begin_list();
     if (list.before)
-      for (const ValueRef element : list.before.elements()) emit_node(sink, element);
+      for (const ValueRef element : list.before.elements()) emit_value(sink, Stored{element});
     FlatSink flat(sink, list.check);
     for (const ValueView& element : list.more) element.send(flat);
     sink.end_list();

@@ -98,12 +98,15 @@ TFPP_INLINE bool Object::may_have(std::string_view key) {
   const auto add = [](OffsetIndex& to, std::string_view name) {
     return to.find_or_insert(text::hash(name), 0, [](std::uint32_t) { return true; });
   };
+  // An object that is copied for a single change is faster to search than to index.
   if (hashes_.content.empty()) {
-    OffsetIndex all;
-    for (const MemberRef member : node().members()) add(all, member.key.text());
-    hashes_.content = Opaque::of(all);
+    hashes_.content = Opaque::of(OffsetIndex());
+    return true;
   }
-  return add(hashes_.content.ensure<OffsetIndex>(), key) != OffsetIndex::none;
+  auto& all = hashes_.content.ensure<OffsetIndex>();
+  if (all.empty())
+    for (const MemberRef member : node().members()) add(all, member.key.text());
+  return add(all, key) != OffsetIndex::none;
 }
 
 TFPP_INLINE void Object::set_member(const BasicKey<true>& key, const ValueView& value) {

@@ -27,8 +27,11 @@ inline std::optional<std::string_view> constant_name(const ObjectMember& member)
 /// the key and the value are absent.
 inline ObjectMember find_member(const ValueReader& object, std::string_view name) {
   if (!object.is_object()) return {};
-  for (const ObjectMember& member : if_literal(object).members())
+  for (const auto [key, value] : node_of(object).members()) {
+    if ((key.is_expression() ? marked_name(key) : key.text()) != name) continue;
+    ObjectMember member{key.text(), {key, place_of(object)}, {value, place_of(object)}};
     if (constant_name(member) == name) return member;
+  }
   return {};
 }
 

@@ -182,12 +182,13 @@ class PathSetter {
     }
     const std::size_t depth = steps.size();
     std::size_t position = 0;
-    for (const ObjectMember& member : if_literal(value).members()) {
-      if (StepScanner inner = rest; inner.take_name(member.name)) {
-        steps.push_back({std::string(member.name)});
-        if (node_of(find_member(value, member.name).key) != node_of(member.key))
+    for (const auto [key, member] :
+         value.is_object() ? node_of(value).members() : NodeRange<MemberRef>()) {
+      if (StepScanner inner = rest; inner.take_name(key.text())) {
+        steps.push_back({std::string(key.text())});
+        if (node_of(find_member(value, key.text()).key) != key)
           steps.back() = {.index = position, .is_position = true};
-        if (match(member.value, inner, steps)) return true;
+        if (match({member, place_of(value)}, inner, steps)) return true;
         steps.resize(depth);
       }
       ++position;

@@ -68,7 +68,7 @@ class MemberSetter {
     const auto has_key = [&](std::string_view key) {
       return find_member(object, key).key.exists();
     };
-    if (has_key(steps_[depth].name) || with_dotted_key(steps_, depth, has_key).empty()) return;
+    if (with_dotted_key(steps_, depth, has_key).empty() || has_key(steps_[depth].name)) return;
     // The whole path may lead through nested blocks first.
     const std::vector<PathStep> all = read_path(path_);
     fail({"cannot set ", path_, ": the object has no member ", steps_[depth].name,
