@@ -164,9 +164,10 @@ class AcceptedList {
  private:
   /// Returns a step that every address has which `entry` covers: the last one with a key, if any.
   static std::string rarest_step_of(const InstanceAddress& entry) {
-    for (auto step = entry.steps.rbegin(); step != entry.steps.rend(); ++step)
-      if (step->key.find_first_of("\"0123456789") == 1) return step->name + step->key;
-    return entry.steps.back().name;
+    std::string rarest = entry.steps.back().name;
+    for (const InstanceAddress::Step& step : entry.steps)
+      if (step.key.find_first_of("\"0123456789") == 1) rarest = step.name + step.key;
+    return rarest;
   }
 
   bool note(std::size_t entry) {
