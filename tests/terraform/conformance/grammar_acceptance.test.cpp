@@ -25,7 +25,7 @@ using namespace tfpp_test;
 namespace json = boost::json;
 
 constexpr Target terraform_1_11{Product::terraform, {1, 11}};
-constexpr std::string_view builtin = "terraform.io/builtin/terraform";
+constexpr const char* builtin = "terraform.io/builtin/terraform";
 
 template <class... Blocks>
 std::string text_of(const Blocks&... blocks) {
