@@ -69,6 +69,13 @@ BOOST_AUTO_TEST_CASE(words_names_and_precautions_do_not_spread) {
     BOOST_TEST(shows(precaution, "eu-west-1"), precaution);
 }
 
+BOOST_AUTO_TEST_CASE(a_key_with_a_slash_is_hidden_if_a_secret_is_computed_from_it) {
+  const std::string key = password + std::string("/K7mDeNg+bPx");
+  const std::string report = report_on_added(with(R"(locals { token = base64encode("#") })", key) +
+                                             with(R"(resource t vm { data = "run #" })", key));
+  BOOST_TEST((has(report, "t.vm") && !has(report, password)), report);
+}
+
 BOOST_AUTO_TEST_CASE(a_text_with_only_the_same_start_is_no_copy) {
   const std::string role = "arn:aws:iam::123456789012:role/platform-";
   BOOST_TEST(has(report_on_added(with(R"(locals { token = "#" })", role + "deploy") +
@@ -90,17 +97,16 @@ BOOST_AUTO_TEST_CASE(a_save_hides_a_copy_in_another_kind_of_file) {
     project(password + std::string("old")).save(folder.path());
     return project(password + std::string("new")).save(folder.path(), {.dry_run = true}).diff;
   };
-  for (const std::string& text :
-       {report([](Root& root, const std::string& secret) {
-          root.add(Locals().set("password", secret));
-        }),
-        report([](Root& root, const std::string& secret) {
-          root.add(Variable("pw").sensitive(true))
-              .file("terraform.tfvars", "pw = \"" + secret + "\"\n");
-        }),
-        report([](Root& root, const std::string& secret) {
-          root.add(Variable("a")).file("env.sh", "export DB_PASSWORD=" + secret + '\n');
-        })})
+  const auto in_local = [](Root& root, const std::string& secret) {
+    root.add(Locals().set("password", secret));
+  };
+  const auto in_values = [](Root& root, const std::string& secret) {
+    root.add(Variable("pw").sensitive(true)).file("terraform.tfvars", "pw = \"" + secret + "\"\n");
+  };
+  const auto in_script = [](Root& root, const std::string& secret) {
+    root.add(Variable("a")).file("env.sh", "export DB_PASSWORD=" + secret + '\n');
+  };
+  for (const std::string& text : {report(in_local), report(in_values), report(in_script)})
     BOOST_TEST((has(text, "terraform_data.vm") && !has(text, password)), text);
 }
 

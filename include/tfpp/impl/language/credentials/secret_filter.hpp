@@ -46,13 +46,14 @@ class SecretFilter {
            (secret.size() > longest_number || !consists_of(secret, digits));
   }
 
-  /// Returns whether a text that a secret is computed from may be the secret part. Most are plain,
-  /// such as `https://`, `eu-west-1a` or `t3.micro`.
+  /// Returns whether an ingredient of a secret looks like a password itself. `Zq7rT9x/K7mD` does,
+  /// and `https://`, `eu-west-1a` and `t3.micro` do not.
   static bool may_be_password(std::string_view text) noexcept {
     constexpr std::size_t longest_code = 3;
-    if (text.find_first_of(" \n\"/:") != std::string_view::npos) return false;
+    if (text.find_first_of(" \n\":") != std::string_view::npos) return false;
     for (std::size_t at = 0, end = 0; end != std::string_view::npos; at = end + 1) {
-      const std::string_view word = text.substr(at, (end = text.find_first_of("-_.", at)) - at);
+      end = text.find_first_of("-_./", at);
+      const std::string_view word = text.substr(at, end - at);
       if (word.size() > longest_code && !is_like_name(word) && !consists_of(word, digits))
         return true;
     }
