@@ -8,6 +8,7 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <set>
 #include <string>
 
 namespace block_digests_tests {
@@ -69,6 +70,25 @@ BOOST_AUTO_TEST_CASE(a_file_named_like_working_data_leaves_the_digests_of_releas
   Project().add(app).save(out.path());
   BOOST_TEST(says(tfpp_test::read_file(out.path() / ".tfpp-manifest.json"),
                   {"5c27f6b7b9718f28", "6c6b7671cc318b2d"}));
+}
+
+BOOST_AUTO_TEST_CASE(each_value_of_a_variable_file_reaches_the_digest_of_its_blocks) {
+  const Root app = Root("app").file("main.tf", R"(
+    variable a {}
+    variable b {}
+    variable c {}
+    locals { size = var.a }
+    resource a_b through_local { count = local.size }
+    resource a_b of_two { count = var.b + var.c })");
+  std::set<std::string> manifests;
+  for (const char* values : {"a = 1\nb = 1\nc = 1", "a = 2\nb = 1\nc = 1", "a = 1\nb = 2\nc = 1",
+                             "a = 1\nb = 1\nc = 2"}) {
+    const Folder out;
+    out.write({{"app/prod.tfvars", values}});
+    Project().add(app).save(out.path());
+    BOOST_TEST(manifests.insert(tfpp_test::read_file(out.path() / ".tfpp-manifest.json")).second,
+               values);
+  }
 }
 
 BOOST_AUTO_TEST_SUITE_END()
