@@ -81,7 +81,7 @@ class LoadedValue {
   ///
   /// @throws Error with a line for each of up to 100 different problems, such as
   ///   `teams.json:12: teams[1].port: expected a number, but found a string`. Its `diagnostics`
-  ///   have the rule `invalid-setting`.
+  ///   have the rule `invalid-setting`. It also throws if this object has been moved from.
   template <class T, detail::Included = detail::StructsHeader>
   [[nodiscard]] T as(const StructOptions& options = {}) const {
     return detail::read_data_as<T>(layers_.data(), layers_.size(), options);
@@ -94,7 +94,7 @@ class LoadedValue {
   ///
   ///     files.at("services", name, "port").lines[0].start.line
   ///
-  /// @throws Error if the syntax of a file is invalid.
+  /// @throws Error if the syntax of a file is invalid, or if this object has been moved from.
   template <detail::Included = detail::StructsHeader, class... Steps>
   [[nodiscard]] auto at(const Steps&... steps) const {
     return detail::SettingSearch<Steps...>::find(layers_, places_, {detail::SettingStep(steps)...});
