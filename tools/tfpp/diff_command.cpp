@@ -334,21 +334,27 @@ class TreeComparison {
       report_.add_line("~ file", name_in(folder, name));
   }
 
+  /// Returns whether `path` is a module of the later tree once its links are resolved.
+  [[nodiscard]] bool leads_into_trees(const std::string& path) const {
+    if (new_top_.empty()) return false;
+    const std::filesystem::path real = filesystem_path(identity_of(path));
+    return modules_.contains(name_in({}, tfpp::PathText(path_from(identity_of(new_top_), real))));
+  }
+
   void add_needed(const NeededPath& needed, const ComparedSide& owner, const ComparedSide& before,
                   const ComparedSide& after, const std::string& folder) {
     const std::string relative = tfpp::PathText(path_from(owner.directory, needed.path));
     const std::string in_tree = name_in(folder, relative);
     const bool is_module = needed.is_module && needed.pattern.empty();
-    // With two trees, only what they leave out remains, and the bytes of Terraform's own files.
+    // `add_trees` compares the bytes of these files. It reads a file such as `a.tfvars` by its
+    // meaning, which is not enough for `filemd5("a.tfvars")`.
     const auto is_in_trees = [&](const std::string& file) {
       const std::string name = name_in(in_tree, file);
-      return (old_.first_names.contains(name) || new_.first_names.contains(name)) &&
+      return (old_.original_names.contains(name) || new_.original_names.contains(name)) &&
              (tfpp::detail::FileName(name).suffixes == nullptr || needed.is_in_called_module);
     };
-    if (is_module
-            ? modules_.contains(in_tree)
-            : is_in_trees("") || (needed.is_unknown(owner.directory) && modules_.contains(in_tree)))
-      return;
+    if (modules_.contains(in_tree) && (is_module || needed.is_unknown(owner.directory))) return;
+    if (!is_module && is_in_trees("")) return;
     const std::string old_path = tfpp::detail::ModuleFolders::path_of(before.directory, relative);
     const std::string new_path = tfpp::detail::ModuleFolders::path_of(after.directory, relative);
     // What both sides share cannot differ.
@@ -358,12 +364,7 @@ class TreeComparison {
     // A path is the value of an argument.
     const std::string place = "named in " + needed.place;
     const std::string name = options_.only_addresses ? place : in_tree;
-    // A link may lead to a module of the trees.
-    if (is_module && !new_top_.empty() &&
-        modules_.contains(
-            name_in({}, tfpp::PathText(path_from(identity_of(new_top_),
-                                                 filesystem_path(identity_of(new_path)))))))
-      return;
+    if (is_module && leads_into_trees(new_path)) return;
     if (is_module) return add(old_path, new_path, name, /*is_called=*/true);
     if (needed.pattern.empty() && (reads_files(old_path) || reads_files(new_path)))
       add_needed({filesystem_path(owner.directory), false, needed.place, "*"}, owner, before, after,

@@ -100,7 +100,7 @@ void FileTree::add_directory(const std::string& path, const std::string& prefix,
     }
     if (is_plan_or_source_map(entry)) continue;
     files.emplace(prefix + entry, below);
-    first_names.insert(prefix + entry);
+    original_names.insert(prefix + entry);
     if (is_directory || is_hidden || entry.starts_with('.')) continue;
     const FileName file(entry);
     if (file.is_configuration()) configured.insert(path);

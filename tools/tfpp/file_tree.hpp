@@ -31,8 +31,8 @@ struct FileTree {
   Paths modules{};
   /// The directories of `modules` that have configuration files, by their paths.
   Names configured{};
-  /// The names of the files, which `rename` does not change.
-  Names first_names{};
+  /// The names that the files had before any `rename`.
+  Names original_names{};
 
  private:
   void add_directory(const std::string& path, const std::string& prefix, bool is_hidden);

@@ -162,7 +162,8 @@ class AcceptedList {
   }
 
  private:
-  /// Returns a step that every address has which `entry` covers: the last one with a key, if any.
+  /// Returns the last step of `entry` that has a key, or else its last step. Every address that the
+  /// entry covers has that step: `module.a["x"]` for `module.a["x"].aws_s3_bucket.b`.
   static std::string rarest_step_of(const InstanceAddress& entry) {
     std::string rarest = entry.steps.back().name;
     for (const InstanceAddress::Step& step : entry.steps)

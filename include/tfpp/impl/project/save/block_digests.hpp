@@ -204,37 +204,39 @@ class RootDigester {
   }
 
   /// Values that reach different blocks, so that one inventory describes the effect of each.
-  struct Trial {
+  struct ValueGroup {
     VariableSources values{};
     /// Says for each block of the root whether one of the values reaches it.
     std::vector<bool> reaches{};
     Descriptions found{};
   };
 
-  /// Returns the index of the trial that now has the value.
-  std::size_t add_to(std::vector<Trial>& trials, const VariableSources::value_type& value,
+  /// Puts `value` into the first group that reaches none of its `blocks`, and returns that index.
+  /// An output is described as a whole, so there each value gets a group of its own.
+  std::size_t add_to(std::vector<ValueGroup>& groups, const VariableSources::value_type& value,
                      const VariableReaders::Blocks& blocks, std::size_t block_count) const {
-    const auto has_room = [&](const Trial& one) {
+    const auto has_room = [&](const ValueGroup& one) {
       return !output_ && std::ranges::none_of(
                              blocks, [&](const auto& block) { return one.reaches[block.second]; });
     };
-    auto trial = std::ranges::find_if(trials, has_room);
-    if (trial == trials.end())
-      trial = trials.insert(trial, {.reaches = std::vector<bool>(block_count)});
-    trial->values.insert(value);
-    for (const auto& [address, index] : blocks) trial->reaches[index] = true;
-    return static_cast<std::size_t>(trial - trials.begin());
+    auto group = std::ranges::find_if(groups, has_room);
+    if (group == groups.end())
+      group = groups.insert(group, {.reaches = std::vector<bool>(block_count)});
+    group->values.insert(value);
+    for (const auto& [address, index] : blocks) group->reaches[index] = true;
+    return static_cast<std::size_t>(group - groups.begin());
   }
 
-  void describe(Trial& trial, const VariableReaders& readers) {
+  /// Describes the blocks that the values of `group` reach, and leaves out all others.
+  void describe(ValueGroup& group, const VariableReaders& readers) {
     const std::vector<bool>* const given = version_.left_out;
     std::vector<bool> left_out = given != nullptr ? *given : std::vector<bool>(readers.size());
     for (const auto& [address, index] : readers.all())
-      if (!trial.reaches[index]) left_out[index] = true;
+      if (!group.reaches[index]) left_out[index] = true;
     Deployment one = open_;
-    one.values = trial.values;
+    one.values = group.values;
     version_.left_out = &left_out;
-    trial.found = described(one);
+    group.found = described(one);
     version_.left_out = given;
   }
 
@@ -257,21 +259,22 @@ class RootDigester {
   std::map<std::string, std::string> effects_of(const VariableSources& values,
                                                 const std::string& file,
                                                 const VariableReaders& readers) {
-    std::vector<Trial> trials;
+    std::vector<ValueGroup> groups;
     std::map<std::string, std::pair<std::size_t, std::vector<std::string>>> tried;
     for (const auto& value : values) {
       if (!value.second.exists() || !deciding_.contains(value.first) || usual_.empty()) continue;
       const VariableReaders::Blocks blocks = readers.of(value.first);
-      tried[value.first] = {add_to(trials, value, blocks, readers.size()), described_in(blocks)};
+      tried[value.first] = {add_to(groups, value, blocks, readers.size()), described_in(blocks)};
     }
-    for (Trial& trial : trials) describe(trial, readers);
+    for (ValueGroup& group : groups) describe(group, readers);
     std::map<std::string, std::string> effects;
     for (const auto& [name, where] : tried) {
+      const auto& [group, blocks] = where;
       const bool is_secret = secret_defaults_.contains(name);
       const bool is_null = values.at(name).is_null();
       const auto recordable = is_secret ? &Description::addresses : &Description::digest;
-      for (const std::string& block : where.second) {
-        const Description& found = trials[where.first].found[block];
+      for (const std::string& block : blocks) {
+        const Description& found = groups[group].found[block];
         if (found.*recordable != usual_[block].*recordable) {
           effects[block] += joined({name, "=", found.*recordable});
           add_instances(block, found, file + name, is_secret);

@@ -287,6 +287,7 @@ class ProjectVersion {
   std::set<std::string> partial_backends_{};
   std::map<std::string, std::vector<bool>> left_out_{};
   std::map<std::string, std::shared_ptr<const CheckedModule>> modules_{};
+  /// The results of `generated_in`, by folder.
   std::map<std::string, std::set<std::string>> generated_{};
   /// The roots that only the other version has, or that an earlier one had.
   std::set<std::string> others_{};
