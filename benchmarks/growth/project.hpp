@@ -175,6 +175,31 @@ inline Seconds save_flags(int count) {
   return timed([&] { tfpp::Project().add(root.values(values)).save(directory.path()); });
 }
 
+/// Times the first save of a root that passes each output of another to a module.
+inline Seconds save_read_outputs(int count) {
+  tfpp::Root base("base");
+  tfpp::Root app("app");
+  for (int i = 0; i < count; ++i) {
+    const std::string name = numbered("a#", i);
+    base.add(tfpp::Resource("terraform_data", name),
+             tfpp::Output(name).value(tfpp::resource("terraform_data", name).attr("id")));
+  }
+  for (int i = 0; i < count; ++i)
+    app.add(tfpp::Module(numbered("m#", i))
+                .source("acme/worker/aws")
+                .version("1.0.0")
+                .set("id", app.read(base).attr(numbered("a#", i))));
+  const tfpp::TemporaryDirectory directory;
+  return timed([&] { tfpp::Project().add(base, app).save(directory.path()); });
+}
+
+inline Seconds save_first(int count) {
+  tfpp::Root root("app");
+  for (int i = 0; i < count; ++i) root.add(tfpp::Resource("t", numbered("a#", i)).set("x", i));
+  const tfpp::TemporaryDirectory directory;
+  return timed([&] { tfpp::Project().add(root).save(directory.path()); });
+}
+
 /// Times the first save of files with one resource each.
 inline Seconds save_files(int count) {
   tfpp::Root root("app");
@@ -209,6 +234,8 @@ inline Comparisons project_comparisons() {
       linear("project/plan_chain", plan_chain, 1'500),
       linear("project/plan_mocked_instances", plan_mocked_instances, 2'000),
       linear("project/save_flags", save_flags, 800),
+      linear("project/save_read_outputs", save_read_outputs, 800),
+      linear("project/save_first", save_first, 10'000),
       linear("project/save_files", save_files, 2'000),
       linear("project/save_exact_answers", save_exact_answers, 1'000),
       linear("project/save_moves", save_moves, 400),

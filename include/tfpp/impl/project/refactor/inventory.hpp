@@ -76,6 +76,7 @@ class Inventory final : private SymbolicContents {
   }
 
   [[nodiscard]] const std::vector<InventoryItem>& items() const noexcept { return items_; }
+  /// For a recorded deployment, this lacks the instances, which no digest needs.
   [[nodiscard]] const DeclaredAddresses& declarations() const noexcept { return declarations_; }
   /// Returns the `.tofu` files that were skipped, each with the module that has it.
   [[nodiscard]] const std::set<std::string>& skipped_files() const noexcept { return skipped_; }
@@ -165,7 +166,8 @@ class Inventory final : private SymbolicContents {
   void add_block(ModuleInstance& module, const BlockView& block, InstanceAddress place,
                  std::vector<std::string> unknowns) {
     place.steps.push_back({address_after({}, block)});
-    if (block.row() == grammar::resource_block && !block.argument("for_each").exists())
+    if (!is_recorded() && block.row() == grammar::resource_block &&
+        !block.argument("for_each").exists())
       declarations_.is_counted.emplace(place.without_keys(), block.argument("count").exists());
     BlockInstances& all = instances(module, block);
     const InstanceList& list = all.list;
@@ -178,7 +180,7 @@ class Inventory final : private SymbolicContents {
     std::size_t index = 0;
     for (const Instance& instance : list.all.empty() ? none : list.all) {
       place.steps.back().key = is_switched ? "[0]" : instance.key;
-      declarations_.instances.add(place);
+      if (!is_recorded()) declarations_.instances.add(place);
       if (!is_entered(all)) {
         Scope scope(*this, list.all.empty() ? all.site() : all.site(index++));
         add_item(block, scope, place, unknowns).content += repetition;

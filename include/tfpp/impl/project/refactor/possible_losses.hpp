@@ -30,12 +30,6 @@ inline Deployment any_deployment(const RootVersion& version) {
   return any;
 }
 
-/// Returns text that changes if an output of a root may change in any deployment.
-inline std::string described_output(const RootVersion& version, std::string_view name) {
-  const Deployment any = any_deployment(version);
-  return ValueSymbol::digest_of(Inventory(version, &any).output_text(name));
-}
-
 /// Finds the objects that may lose their address, whatever the variables and the workspace are.
 ///
 /// An object is safe if the moves take it to a declared address that depends on nothing new. A

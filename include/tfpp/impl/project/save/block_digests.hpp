@@ -9,7 +9,6 @@
 #include <cstddef>
 #include <map>
 #include <numeric>
-#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -18,9 +17,9 @@
 
 namespace tfpp::detail {
 
-/// The digests of one version of a root, or of one of its outputs.
+/// The digests of one version of a root, or of some of its outputs.
 struct RootDigests {
-  /// An output has the only entry, with an empty address.
+  /// By the address of a block, or by the name of an output.
   std::map<std::string, DigestParts> blocks{};
   /// Has only the `moved` and `removed` blocks.
   DeclaredAddresses statements{};
@@ -50,11 +49,11 @@ class RootDigester {
   /// Returns the digests of another root's output; see `RootVersion::remote_output`.
   using ReadOutput = FunctionRef<RootDigests(std::string_view state, std::string_view name)>;
 
-  /// @param output If given, this output is described instead of the blocks.
+  /// @param outputs If there are any, they are described instead of the blocks.
   static RootDigests digests_of(RootVersion version, ReadOutput read,
-                                std::optional<std::string> output = {}) {
+                                std::vector<std::string> outputs = {}) {
     if (!*version.directory) return {};
-    return RootDigester(std::move(version), std::move(output)).run(read);
+    return RootDigester(std::move(version), std::move(outputs)).run(read);
   }
 
  private:
@@ -69,8 +68,8 @@ class RootDigester {
   };
   using Descriptions = std::map<std::string, Description>;
 
-  RootDigester(RootVersion version, std::optional<std::string> output)
-      : version_(std::move(version)), output_(std::move(output)) {
+  RootDigester(RootVersion version, std::vector<std::string> outputs)
+      : version_(std::move(version)), outputs_(std::move(outputs)) {
     for (const BlockView& variable : (*version_.directory).partial().variables()) {
       const std::string name(variable.label(0));
       const ValueReader usual = variable.argument("default");
@@ -97,7 +96,8 @@ class RootDigester {
              (changes_secrets && !other.unrecordable.empty() ? " changed" : "");
     };
     usual_ = described(open_);
-    for (const auto& [block, usual] : usual_) out_.blocks[block].open = usual.digest;
+    for (const auto& [block, usual] : usual_)
+      out_.blocks.emplace_hint(out_.blocks.end(), block, DigestParts{usual.digest});
     add_usual_instances();
     if (!deciding_.empty()) add_variable_files();
     for (const std::string& file : std::set(remote_files)) {
@@ -120,7 +120,7 @@ class RootDigester {
     Deployment with_defaults{.is_recorded = true};
     for (const std::string& name : deciding_)
       if (!open_.tags[name].empty()) with_defaults.values[name] = version_.default_of(name);
-    const bool has_defaults = !with_defaults.values.empty() && !output_;
+    const bool has_defaults = !with_defaults.values.empty() && outputs_.empty();
     const Descriptions open = has_defaults ? described({.is_recorded = true}) : Descriptions();
     for (const auto& [block, own] : has_defaults ? open : usual_) add_instances(block, own, "");
     for (const auto& [block, own] : has_defaults ? described(with_defaults) : Descriptions())
@@ -145,12 +145,10 @@ class RootDigester {
 
   Descriptions described(const Deployment& deployment) {
     Inventory inventory(version_, &deployment);
-    Descriptions out;
-    if (output_) {
-      const std::string text = inventory.output_text(*output_);
-      out[""] = {.digest = digest_of(text), .unknowns = {text}};
-    } else {
-      out = blocks_in(inventory);
+    Descriptions out = outputs_.empty() ? blocks_in(inventory) : Descriptions();
+    for (const std::string& name : outputs_) {
+      const std::string text = inventory.output_text(name);
+      out[name] = {.digest = digest_of(text), .unknowns = {text}};
     }
     if (&deployment == &open_) deciding_ = inventory.variables();
     out_.differs_from_version_1 |= inventory.has_computed_path();
@@ -212,12 +210,13 @@ class RootDigester {
   };
 
   /// Puts `value` into the first group that reaches none of its `blocks`, and returns that index.
-  /// An output is described as a whole, so there each value gets a group of its own.
+  /// Outputs are described as a whole, so there each value gets a group of its own.
   std::size_t add_to(std::vector<ValueGroup>& groups, const VariableSources::value_type& value,
                      const VariableReaders::Blocks& blocks, std::size_t block_count) const {
     const auto has_room = [&](const ValueGroup& one) {
-      return !output_ && std::ranges::none_of(
-                             blocks, [&](const auto& block) { return one.reaches[block.second]; });
+      return outputs_.empty() && std::ranges::none_of(blocks, [&](const auto& block) {
+               return one.reaches[block.second];
+             });
     };
     auto group = std::ranges::find_if(groups, has_room);
     if (group == groups.end())
@@ -242,7 +241,7 @@ class RootDigester {
 
   /// Returns the keys of `usual_` that are in some blocks of the root.
   [[nodiscard]] std::vector<std::string> described_in(const VariableReaders::Blocks& blocks) const {
-    if (output_) return {""};
+    if (!outputs_.empty()) return outputs_;
     std::vector<std::string> keys;
     for (const auto& [address, index] : blocks) {
       if (usual_.contains(address)) keys.push_back(address);
@@ -288,7 +287,7 @@ class RootDigester {
   }
 
   RootVersion version_;
-  std::optional<std::string> output_;
+  std::vector<std::string> outputs_;
   /// The deployment in which every variable is open, and the blocks in it.
   Deployment open_{.is_recorded = true};
   Descriptions usual_{};

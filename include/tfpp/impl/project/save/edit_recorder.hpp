@@ -129,6 +129,7 @@ class EditRecorder {
   void report_edits(const std::string& root, const std::string& former,
                     const BlockDigests& recorded, const RootDigests& now,
                     const BlockDigests& next) {
+    if (recorded.empty() && !saved_.has_foreign_files()) return;
     // Whoever edits a hand-written file sees the effect in their own plan.
     const bool is_foreign = saved_.is_merged_or_edited() || !change_.before().files().load(former);
     // A manifest without checksums may have been merged too. No edit by hand removes a generated

@@ -39,12 +39,12 @@ class RootOutputs {
   RootDigests digests(const std::string& reader, std::string_view state, std::string_view name) {
     RootDigests out;
     for (const Name& one : reached(reader, state, name)) {
-      RootDigests own = output(one).digests;
-      out.blocks[""].open += own.blocks[""].open;
-      for (const auto& [file, effect] : own.blocks[""].by_file)
+      const Output& own = output(one);
+      out.blocks[""].open += own.digest.open;
+      for (const auto& [file, effect] : own.digest.by_file)
         out.blocks[""].by_file[path_from_root(reader, path_in(one.first, file))] += effect;
-      out.unrecordable.merge(own.unrecordable);
-      out.differs_from_version_1 |= own.differs_from_version_1 || !own.with_secrets.empty();
+      if (own.is_unrecordable) out.unrecordable.insert(one.second);
+      out.differs_from_version_1 |= own.differs_from_version_1;
     }
     return out;
   }
@@ -56,7 +56,9 @@ class RootOutputs {
   /// `reads`.
   struct Output {
     std::string description{};
-    RootDigests digests{};
+    DigestParts digest{};
+    bool is_unrecordable = false;
+    bool differs_from_version_1 = false;
     std::set<Name> reads{};
   };
 
@@ -94,32 +96,55 @@ class RootOutputs {
   }
 
   const Output& output(const Name& which) {
-    const std::string& path = which.first;
-    const std::string& name = which.second;
+    const auto& [path, name] = which;
     if (const auto known = outputs_.find(which); known != outputs_.end()) return known->second;
-    Output out;
+    const LoadedDirectory& module = *root_(path).directory;
+    if (!module || module.partial().outputs(text::is_identifier(name) ? name : "*").empty())
+      return outputs_[which];
+    if (text::is_identifier(name) && tried_together_.insert(path).second) {
+      std::vector<std::string> all;
+      for (const BlockView& block : module.partial().outputs()) all.emplace_back(block.label(0));
+      describe(path, all);
+    }
+    if (!outputs_.contains(which)) describe(path, {name});
+    return outputs_.at(which);
+  }
+
+  /// Describes some outputs of a root in one pass. Records nothing if they read more of other roots
+  /// than the blocks do, because one pass cannot tell which of several outputs that is.
+  void describe(const std::string& path, const std::vector<std::string>& names) {
+    std::set<Name> reads;
     RootVersion version = root_(path);
     version.remote_output = [&](std::string_view state, std::string_view read) {
-      for (const std::string& other : roots_read_by(path, state)) out.reads.emplace(other, read);
+      for (const std::string& other : roots_read_by(path, state)) reads.emplace(other, read);
       return std::string();
     };
-    const LoadedDirectory& module = *version.directory;
-    if (module && !module.partial().outputs(text::is_identifier(name) ? name : "*").empty()) {
-      // A reader gets the outputs of whichever root has the state that it names.
-      const std::string place =
-          fingerprint(RootState(module.partial(), version.target, path).place(version).key);
-      out.description = place + described_output(version, name);
-      const auto read_nothing = [](std::string_view, std::string_view) { return RootDigests(); };
-      out.digests = RootDigester::digests_of(version, read_nothing, name);
-      out.digests.blocks[""].open += place;
+    // A reader gets the outputs of whichever root has the state that it names.
+    const std::string place = fingerprint(
+        RootState(version.directory->partial(), version.target, path).place(version).key);
+    const Deployment any = any_deployment(version);
+    Inventory inventory(version, &any);
+    const std::size_t reads_of_blocks = reads.size();
+    std::map<std::string, std::string> texts;
+    for (const std::string& name : names)
+      texts[name] = place + ValueSymbol::digest_of(inventory.output_text(name));
+    if (names.size() > 1 && reads.size() > reads_of_blocks) return;
+    const auto read_nothing = [](std::string_view, std::string_view) { return RootDigests(); };
+    RootDigests all = RootDigester::digests_of(version, read_nothing, names);
+    for (const auto& [name, description] : texts) {
+      all.blocks[name].open += place;
+      outputs_[{path, name}] = {description, all.blocks[name], all.unrecordable.contains(name),
+                                all.differs_from_version_1 || all.with_secrets.contains(name),
+                                reads};
     }
-    return outputs_.emplace(which, std::move(out)).first->second;
   }
 
   std::function<RootVersion(const std::string&)> root_;
   std::set<std::string> roots_{};
   std::map<std::string, std::string, std::less<>> by_reader_name_{};
   std::map<Name, Output> outputs_{};
+  /// The roots whose outputs `describe` has been given all at once.
+  std::set<std::string> tried_together_{};
 };
 
 }  // namespace tfpp::detail
