@@ -40,6 +40,8 @@ struct ScopeMention {
   bool is_inner = false;
   /// Whether a rename or an edit has since pointed the reference elsewhere.
   bool is_redirected = false;
+  /// The index of its string or expression among those of the block.
+  std::size_t piece = 0;
 
   [[nodiscard]] bool may_move_to(const Scope& scope) const noexcept {
     return owner < scope.prefix_.size() && scope.prefix_.size() <= first;
@@ -52,6 +54,10 @@ struct ScopeUse {
   std::string block{};
   /// All its references, in order.
   std::vector<ScopeMention> mentions{};
+  /// The block as the last update left it, and its notes. While the document still has that block,
+  /// the next update need not read it again.
+  BodyStore updated{};
+  ScopeNotes notes{};
 };
 
 /// One call of `add`: `declare` all blocks, `bind` each, and `commit`. Without the last step, the
@@ -80,8 +86,9 @@ class ScopeAddition {
       const bool names_own_local = key == added_local_note || key == orphaned_local_note;
       notes.emplace(key, names_own_local ? scope_.prefixed(address) : address);
     }
-    for (const std::string& address : addresses_in(block.node())) {
-      const ScopeMention& mention = use.mentions.emplace_back(scope_.look_up(address));
+    for (const auto& [address, piece] : addresses_in(block.node())) {
+      ScopeMention& mention = use.mentions.emplace_back(scope_.look_up(address));
+      mention.piece = piece;
       if (block.row() == grammar::moved_block || block.row() == grammar::removed_block)
         note_former_name(mention, notes);
       if (mention.is_inner) notes.emplace(inner_note, mention.text);
@@ -121,7 +128,11 @@ class ScopeAddition {
       use->serial = tree_of(scope_.document_).entry(entry++).serial;
     }
     if (Checkpoint::innermost(scope_.document_) != nullptr) prepare_undo(updates);
-    for (Update& update : updates) update.use->mentions = std::move(update.mentions);
+    for (Update& update : updates) {
+      update.use->mentions = std::move(update.mentions);
+      update.use->updated = std::move(update.after);
+      update.use->notes = std::move(update.notes);
+    }
     for (const std::string& address : std::exchange(names_, {})) scope_.uses_.erase(address);
     for (const std::shared_ptr<ScopeUse>& use : added_)
       for (const ScopeMention& mention : use->mentions)
@@ -130,10 +141,14 @@ class ScopeAddition {
   }
 
  private:
+  /// The addresses that a block refers to, each with its `ScopeMention::piece`.
+  using Addresses = std::vector<std::pair<std::string, std::size_t>>;
+
   struct Update {
     std::shared_ptr<ScopeUse> use;
     std::vector<ScopeMention> mentions;
     BodyStore after;
+    ScopeNotes notes;
   };
 
   /// Throws if the block is a `moved` block, and an earlier one moves the same address elsewhere.
@@ -162,7 +177,10 @@ class ScopeAddition {
     decltype(scope_.uses_) uses;
     for (const std::string& address : names_) uses.emplace(address, scope_.uses_[address]);
     const auto undo = [mentions, uses, alive = std::weak_ptr(scope_.self_)] {
-      for (const auto& [use, before] : mentions) use->mentions = before;
+      for (const auto& [use, before] : mentions) {
+        use->mentions = before;
+        use->updated = BodyStore();
+      }
       const std::shared_ptr<Scope*> scope = alive.lock();
       if (scope == nullptr) return;
       for (const auto& [address, before] : uses) {
@@ -186,20 +204,32 @@ class ScopeAddition {
     if (entry == BlockTree::none || description(editor_.block(entry)) != use.block)
       fail_update(use, moved->text);
     const BlockRef block = editor_.block(entry);
-    const ScopeNotes old = notes_of(block);
-    ScopeNotes notes = old;
-    std::vector<ScopeMention> mentions = current_mentions(use, block);
+    const BodyStore updated = std::exchange(shared->updated, BodyStore());
+    const bool is_same = updated.is_block() && block.items().is_copy_of(updated.items()) &&
+                         block.notes().is_copy_of(updated.node().notes());
+    ScopeNotes notes = is_same ? std::move(shared->notes) : notes_of(block);
+    std::vector<ScopeMention> mentions = is_same ? use.mentions : current_mentions(use, block);
+    std::vector<ScopeMention*> moving;
+    ScopeNotes old;
     for (ScopeMention& mention : mentions) {
       if (!moves(mention)) continue;
-      mention.owner = scope_.prefix_.size();
-      if (mention.is_redirected) {
-        notes.emplace(mention.text, scope_.prefixed(mention.written));
+      moving.push_back(&mention);
+      old.insert(notes.lower_bound({mention.text, ""}),
+                 notes.lower_bound({mention.text + '\0', ""}));
+    }
+    std::set<std::size_t> pieces;
+    for (ScopeMention* mention : moving) {
+      mention->owner = scope_.prefix_.size();
+      if (mention->is_redirected) {
+        notes.emplace(mention->text, scope_.prefixed(mention->written));
         continue;
       }
-      const std::string before = std::exchange(mention.text, scope_.prefixed(mention.written));
-      note(notes, old, before, mention);
+      pieces.insert(mention->piece);
+      const std::string before = std::exchange(mention->text, scope_.prefixed(mention->written));
+      note(notes, old, before, *mention);
     }
-    updates.push_back({shared, mentions, rewritten(block, mentions, notes)});
+    BodyStore after = rewritten(block, mentions, notes, &pieces);
+    updates.push_back({shared, std::move(mentions), std::move(after), std::move(notes)});
   }
 
   /// Matches the references that `block` has now, perhaps after edits, with those that it had.
@@ -212,7 +242,8 @@ class ScopeAddition {
     std::vector<ScopeMention> out;
     for (const ScopeMention& mention : use.mentions)
       by_text[mention.text].before.push_back(&mention);
-    for (const std::string& address : addresses_in(block)) {
+    const Addresses addresses = addresses_in(block);
+    for (const auto& [address, piece] : addresses) {
       by_text[address].now.push_back(out.size());
       out.push_back({address, address});
     }
@@ -234,6 +265,7 @@ class ScopeAddition {
                      mention->owner,   mention->is_inner, true};
       }
     }
+    for (std::size_t i = 0; i < out.size(); ++i) out[i].piece = addresses[i].second;
     return out;
   }
 
@@ -320,20 +352,29 @@ class ScopeAddition {
   }
 
   /// Lists the references in the order in which `rewritten` finds them.
-  static std::vector<std::string> addresses_in(BlockRef block) {
-    std::vector<std::string> out;
+  static Addresses addresses_in(BlockRef block) {
+    Addresses out;
+    std::size_t piece = 0;
     const ScopeNotes none;
     copy(block, {.notes = &none}, [&](auto... text) {
-      for (const Reference& used : references_in(text...)) out.push_back(used.address.text());
+      for (const Reference& used : references_in(text...))
+        out.emplace_back(used.address.text(), piece);
+      ++piece;
       return Text();
     });
     return out;
   }
 
+  /// @param pieces If given, all other strings and expressions stay as they are.
   [[nodiscard]] BodyStore rewritten(BlockRef block, const std::vector<ScopeMention>& mentions,
-                                    const ScopeNotes& notes) const {
+                                    const ScopeNotes& notes,
+                                    const std::set<std::size_t>* pieces = nullptr) const {
     std::size_t next = 0;
+    std::size_t count = 0;
     return copy(block, {.notes = &notes}, [&](std::string_view text, auto... context) {
+      const std::size_t piece = count++;
+      if (pieces != nullptr && !pieces->contains(piece)) return Text();
+      while (next < mentions.size() && mentions[next].piece < piece) ++next;
       detail::text::ReplacedSpans edits(text);
       for (const Reference& used : references_in(text, context...)) {
         const std::string& address = mentions.at(next++).text;
