@@ -44,7 +44,7 @@ tfpp_assign(project
   unit/files/source_map unit/meaning/edit/deep_merge unit/meaning/scope unit/meaning/structs)
 tfpp_assign(running
   unit/project/terraform/
-  laws/crashes unit/base/read_file unit/base/replacement_file unit/project/save/folder_boundary)
+  laws/crashes laws/moved_from unit/base/read_file unit/base/replacement_file unit/project/save/folder_boundary)
 tfpp_assign(check_judged
   terraform/conformance/bug_cases terraform/conformance/check_verdicts terraform/conformance/grammar_acceptance
   terraform/conformance/mutations)

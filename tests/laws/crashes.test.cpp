@@ -1,24 +1,21 @@
 // SPDX-License-Identifier: BSL-1.0
 // Law R1: every call returns or throws `Error`, also for input with slips in it, and for the result
 // of any other call. Each input runs in a process of its own, so that the test survives a signal.
+#include "isolated.hpp"
 #include "operations.hpp"
 #include "public_calls.hpp"
 #include "support/sample.hpp"
 #include "support/sanitized.hpp"
 
 #include <boost/test/unit_test.hpp>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <csignal>
 #include <cstddef>
 #include <cstdint>
-#include <cstdio>
 #include <cstring>
-#include <exception>
 #include <filesystem>
 #include <functional>
-#include <new>
 #include <set>
 #include <stdexcept>
 #include <string>
@@ -26,68 +23,14 @@
 namespace law_of_returning_tests {
 
 using namespace tfpp;
+using tfpp_test::Log;
 using tfpp_test::OperationState;
+using tfpp_test::Outcome;
 using tfpp_test::PlainItem;
 using tfpp_test::Random;
+using tfpp_test::returns;
+using tfpp_test::run_isolated;
 namespace operations = tfpp_test::operations;
-
-/// Records what a child process is about to do.
-using Log = std::function<void(const std::string&)>;
-
-struct Outcome {
-  std::string log;
-  /// How the process ended, or an empty string if its job returned.
-  std::string failure;
-};
-
-/// Runs `job` in a child process, and stops it after `seconds`.
-Outcome run_isolated(const std::function<void(const Log&)>& job, unsigned seconds = 120) {
-  int ends[2] = {};
-  BOOST_REQUIRE(pipe(ends) == 0);
-  const pid_t child = fork();
-  BOOST_REQUIRE(child >= 0);
-  if (child == 0) {
-    // Boost.Test's handlers would go on with the next test case in the child.
-    for (const int number : {SIGSEGV, SIGBUS, SIGABRT, SIGFPE, SIGILL, SIGALRM})
-      std::signal(number, SIG_DFL);
-    alarm(seconds);
-    // Predicates explain themselves on standard error, and so do the sanitizers.
-    dup2(ends[1], STDERR_FILENO);
-    const Log log = [&](const std::string& line) { dprintf(ends[1], "%s\n", line.c_str()); };
-    try {
-      job(log);
-      _exit(0);
-    } catch (const std::exception& error) {
-      log(std::string("exception: ") + error.what());
-    } catch (...) {
-      log("an exception of an unknown type");
-    }
-    _exit(1);
-  }
-  close(ends[1]);
-  std::string text;
-  char buffer[4096];
-  for (ssize_t size = 0; (size = read(ends[0], buffer, sizeof buffer)) > 0;)
-    text.append(buffer, static_cast<std::size_t>(size));
-  close(ends[0]);
-  int status = 0;
-  BOOST_REQUIRE(waitpid(child, &status, 0) == child);
-  if (status == 0) return {text, ""};
-  if (!WIFSIGNALED(status)) return {text, "exit status " + std::to_string(WEXITSTATUS(status))};
-  return {text, WTERMSIG(status) == SIGALRM ? "a hang" : strsignal(WTERMSIG(status))};
-}
-
-/// Returns false if `call` throws one of the two exceptions that the law allows.
-bool returns(const std::function<void()>& call) {
-  try {
-    call();
-    return true;
-  } catch (const Error&) {
-    return false;
-  } catch (const std::bad_alloc&) {
-    return false;
-  }
-}
 
 /// Makes a module with slips and values for it, and passes them through a chain of operations.
 void run_chain(std::uint32_t input, const Log& log) {
