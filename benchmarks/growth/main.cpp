@@ -8,6 +8,7 @@
 #include "comparison.hpp"
 #include "convert.hpp"
 #include "document.hpp"
+#include "loops.hpp"
 #include "parser.hpp"
 #include "predicate.hpp"
 #include "project.hpp"
@@ -25,8 +26,8 @@ namespace {
 Comparisons comparisons_matching(std::string_view filter) {
   Comparisons matching;
   for (const Comparisons& topic :
-       {document_comparisons(), text_comparisons(), parser_comparisons(), check_comparisons(),
-        predicate_comparisons(), project_comparisons(), rewrite_comparisons(),
+       {document_comparisons(), loop_comparisons(), text_comparisons(), parser_comparisons(),
+        check_comparisons(), predicate_comparisons(), project_comparisons(), rewrite_comparisons(),
         convert_comparisons()}) {
     for (const Comparison& comparison : topic)
       if (comparison.name.contains(filter)) matching.push_back(comparison);
@@ -44,6 +45,7 @@ int run(std::string_view filter) {
   Report report("CPU time of a large input, relative to an input 1/" + std::to_string(size_ratio) +
                     " of its size.",
                 "The rewrite rows are relative to loading and writing the same file. "
+                "The loop rows are relative to filling an Object, or to the other order. "
                 "convert/memory compares peak memory.");
   bool has_failed = false;
   for (const Comparison& comparison : comparisons) {

@@ -133,8 +133,9 @@ class ArgumentIndex {
 
   void insert(const Tape& tape, const text::KeyText& name, std::size_t at) {
     auto& own = table_.ensure<Table>();
-    if (number_of(tape, name) == OffsetIndex::none)
-      own.index.insert(name.hash(), node_size(own.offsets.size()));
+    own.index.find_or_insert(name.hash(), node_size(own.offsets.size()), [&](std::uint32_t number) {
+      return tape.cursor<ArgumentRef>(own.offsets[number]).name() == name.view();
+    });
     own.offsets.push_back(node_size(at));
   }
 

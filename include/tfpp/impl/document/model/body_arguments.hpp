@@ -50,7 +50,8 @@ inline bool is_inert(const ValueView& value) noexcept {
 
 /// Gives `existing` another value in its place.
 inline void replace_argument(BodyStorage& body, ArgumentRef existing, const Name& name,
-                             const ValueView& value, std::source_location where = no_location) {
+                             const ValueView& value, std::source_location where = no_location,
+                             bool is_checked = false) {
   Tape& tape = body.open_tape();
   const std::size_t place = tape.offset_of(existing);
   const std::size_t last = tape.size();
@@ -60,7 +61,7 @@ inline void replace_argument(BodyStorage& body, ArgumentRef existing, const Name
   const bool stays_data = !is_known(where) && existing.is_from_data();
   body.note_depth(append_checked_argument(tape, body.row(), Access::key(name), name.is_listed(),
                                           value, body.items_offset(),
-                                          stays_undecided ? nullptr : &where));
+                                          stays_undecided ? nullptr : &where, is_checked));
   if (stays_data) TapeBuilder(tape).mark_may_be_blocks(last);
   if (const CommentCode* const code = body.comment_code()) return code->replace(body, place, last);
   body.move_last_to(place, last);
@@ -82,7 +83,7 @@ inline void store_argument(BodyStorage& body, const Name& name, const ValueView&
   try {
     if (const ArgumentRef existing = body.argument(Access::key(name))) [[unlikely]] {
       if (value.is_absent()) return body.erase(existing);
-      replace_argument(body, existing, name, value, where);
+      replace_argument(body, existing, name, value, where, is_checked);
       // Comments above the argument may have moved it.
       body.erase_namesakes(body.tape().offset_of(body.argument(Access::key(name))));
       if (commented != nullptr) place_comments(body, name, *commented);
@@ -181,8 +182,22 @@ inline void extend_list(BodyStorage& body, const Name& name,
   const auto set = [&](const ValueView& list) { set_argument(body, name, list, no_location); };
   if (const ArgumentRef existing = body.argument(Access::key(name))) {
     // Copy the value, because growing the tape may move it.
-    const Value before(Stored{existing.value()});
-    return set(ExtendedList{node_of(before), elements, check});
+    Tape list;
+    list.append(existing.value());
+    const auto before = list.cursor<ValueRef>();
+    Value added(nullptr);
+    Tape checked;
+    change_or_undo(body, name.view(), [&] {
+      added = Value(ExtendedList{{}, elements, check});
+      append_checked_argument(checked, body.row(), Access::key(name), name.is_listed(), added, 0);
+    });
+    if (before.depth() != 1 || !before.is_list() || before.is_verbatim() ||
+        !comments_of(added).empty())
+      return set(ExtendedList{before, {added}, nullptr});
+    // The earlier elements are neither encoded nor checked again.
+    for (const ValueRef element : node_of(added).elements()) list.append(element);
+    finish_compound(list, 0, 1);
+    return store_argument(body, name, Stored{list.cursor<ValueRef>()}, no_location, true);
   }
   // A single expression, the usual case, needs no flattening.
   const Expr* const only = elements.size() == 1 ? elements.begin()->as_expr() : nullptr;

@@ -168,7 +168,7 @@ class Declarations {
     const auto now = after.items().arguments();
     auto next = now.begin();
     for (const ArgumentRef old : before.items().arguments()) {
-      if (next == now.end() || (*next).name() != old.name()) return false;
+      if (next == now.end() || !text::same_name((*next).name(), old.name())) return false;
       ++next;
     }
     return next == now.end();

@@ -197,6 +197,9 @@ class ValueRef : public NodeRef {
   }
   /// Returns the members of an object. The range is empty for other values.
   [[nodiscard]] NodeRange<MemberRef> members() const noexcept;
+  /// Returns the members from the first whose key is an expression or has the text `name`. Loops
+  /// that fill a large object spend most of their time here.
+  [[nodiscard]] NodeRange<MemberRef> members_from(std::string_view name) const noexcept;
   /// Returns the elements of a list, or the keys and values of an object in turn.
   [[nodiscard]] NodeRange<ValueRef> parts() const noexcept { return parts_if(is_compound()); }
   /// Returns the value of the first member whose key has the text `name`, or a null cursor.
@@ -504,8 +507,17 @@ inline NodeRange<MemberRef> ValueRef::members() const noexcept {
   const char* const first = at_ + sizeof(Node);
   return {first, is_object() ? first + read_node(at_).size : first};
 }
+TFPP_FLATTEN inline NodeRange<MemberRef> ValueRef::members_from(
+    std::string_view name) const noexcept {
+  const std::string_view all = members().bytes();
+  const char* at = all.data();
+  const char* const end = at + all.size();
+  while (at != end && read_node(at).tag != Tag::expression && !text::same_name(text_of(at), name))
+    at = after_value(after_value(at));
+  return {at, end};
+}
 inline ValueRef ValueRef::member(std::string_view name) const noexcept {
-  for (const MemberRef each : members())
+  for (const MemberRef each : members_from(name))
     if (each.key.text() == name) return each.value;
   return {};
 }

@@ -25,7 +25,8 @@ TFPP_NOINLINE inline bool means_its_text(ValueRef key) noexcept {
 
 /// Returns whether two key or string nodes are equal.
 inline bool same_text(ValueRef a, ValueRef b) noexcept {
-  return a.text() == b.text() && (a.has_form_of(b) || (means_its_text(a) && means_its_text(b)));
+  return text::same_name(a.text(), b.text()) &&
+         (a.has_form_of(b) || (means_its_text(a) && means_its_text(b)));
 }
 
 [[noreturn]] inline void fail_depth() {

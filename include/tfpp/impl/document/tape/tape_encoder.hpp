@@ -87,12 +87,13 @@ inline void finish_compound(Tape& tape, std::size_t header, std::uint16_t depth)
 }
 
 /// Returns whether the value at `node` can be copied byte for byte. Raw values are valid in every
-/// mode. Other values must be encoded again unless the mode is `any`. So must a key that is used as
-/// a value, because only keys may be stored as pointers.
+/// mode, and values without expressions are valid as literals. A key that is used as a value must
+/// be encoded again, because only keys may be stored as pointers.
 inline bool can_copy_node(EncodeMode mode, const char* node) noexcept {
   const unsigned flags = read_node(node).flags;
   return (flags & NameFlag::is_static) == 0 &&
-         (mode == EncodeMode::any || (flags & ValueFlag::verbatim) != 0);
+         (mode == EncodeMode::any || (flags & ValueFlag::verbatim) != 0 ||
+          (mode == EncodeMode::literal && !ValueRef(NodeBytes{node}).has_expression_or_verbatim()));
 }
 
 /// A sink that appends one value to a tape. It rejects invalid UTF-8, duplicate keys and excessive

@@ -23,6 +23,7 @@ TFPP_INLINE std::string_view name_of(ValueKind kind) noexcept {
 }
 
 TFPP_INLINE bool holds_expression(ValueRef value) noexcept {
+  if (!value.has_expression_or_verbatim()) return false;
   for (const ValueRef part : value.parts())
     if (holds_expression(part)) return true;
   return value.is_expression();
@@ -122,8 +123,9 @@ TFPP_INLINE void Object::set_member(const BasicKey<true>& key, const ValueView& 
   const CommentCode* const code = code_of(added.empty() ? comments_ : added);
   std::size_t at = tape_.size();
   std::size_t removed = 0;
-  const bool may_exist = may_have(single.cursor<ValueRef>().text());
-  for (const MemberRef member : may_exist ? node().members() : NodeRange<MemberRef>()) {
+  const std::string_view name = single.cursor<ValueRef>().text();
+  for (const MemberRef member :
+       may_have(name) ? node().members_from(name) : NodeRange<MemberRef>()) {
     if (!same_text(member.key, single.cursor<ValueRef>())) continue;
     if (member.key.is_filled_content() && !key.text().is_marked()) {
       Tape marked;

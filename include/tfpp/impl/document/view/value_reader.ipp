@@ -212,7 +212,7 @@ TFPP_INLINE ValueReader ValueReader::operator[](std::size_t index) const {
 TFPP_INLINE ValueReader ValueReader::operator[](std::string_view name) const {
   require(ValueKind::object);
   if (!node_) return {{}, place_};
-  for (const auto [key, value] : node_.members()) {
+  for (const auto [key, value] : node_.members_from(name)) {
     if (key.is_text() ? key.text() == name : !name.empty() && detail::constant_key(key) == name)
       return {value, place_};
   }

@@ -36,6 +36,10 @@ inline bool may_yield_object(const ValueReader& value) {
   if (!value.is_expr()) return false;
   const Expr expression = unwrapped(value);
   if (expression.view().is_template) return false;
+  // A loop of merges makes this call too long to parse once more.
+  if (expression.view().precedence == Precedence::primary &&
+      expression.view().text.starts_with("merge("))
+    return true;
   const ParsedSyntax parsed = parse_expression(expression.view().text);
   if (!parsed.ok()) return true;
   using enum SyntaxKind;
@@ -75,6 +79,8 @@ inline Object merged_members(const ValueReader& before, const ValueReader& added
         own.key.exists()) {
       set_member(merged, node_of(member.key).is_filled_content() ? member : own,
                  deep_merge(own.value, member.value));
+    } else if (name && base == nullptr && !node_of(member.key).is_filled_content()) {
+      merged.set(*name, member.value);
     } else {
       set_member(merged, member,
                  base == nullptr ? member.value.to_value() : member_over(*base, member));
@@ -106,7 +112,7 @@ inline Value merge_into_expression(const Expr& before, const ValueReader& added)
     const Expr name = expr(MergeCall::base_name);
     return MergeCall::naming(before, fn::merge(name, merged_members({}, added, &name)));
   };
-  if (const std::optional<Value> last = call.last_object()) {
+  if (const std::optional<Value> last = call.last_object(added)) {
     const Expr base = call.without_last();
     const ValueReader members(node_of(*last), {});
     const Value merged = merged_members(members, added, &base);
@@ -115,7 +121,8 @@ inline Value merge_into_expression(const Expr& before, const ValueReader& added)
     const bool repeats_base =
         changed.view().text.size() > members.as_expr().view().text.size() + base.view().text.size();
     if (can_name && repeats_base && needs_name(base, added)) return named();
-    if (const auto extended = call.with_last(ValueReader(node_of(merged), {}))) return *extended;
+    if (const auto extended = call.with_last(members, ValueReader(node_of(merged), {})))
+      return *extended;
   }
   if (can_name && needs_name(before, added)) return named();
   return call.followed_by(fn::merge(merged_members({}, added, &before)));

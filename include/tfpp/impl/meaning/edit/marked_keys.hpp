@@ -27,7 +27,7 @@ inline std::optional<std::string_view> constant_name(const ObjectMember& member)
 /// the key and the value are absent.
 inline ObjectMember find_member(const ValueReader& object, std::string_view name) {
   if (!object.is_object()) return {};
-  for (const auto [key, value] : node_of(object).members()) {
+  for (const auto [key, value] : node_of(object).members_from(name)) {
     if ((key.is_expression() ? marked_name(key) : key.text()) != name) continue;
     ObjectMember member{key.text(), {key, place_of(object)}, {value, place_of(object)}};
     if (constant_name(member) == name) return member;

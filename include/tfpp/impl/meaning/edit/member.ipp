@@ -181,17 +181,21 @@ class PathSetter {
       return match(value[index], rest, steps);
     }
     const std::size_t depth = steps.size();
-    std::size_t position = 0;
+    if (!value.is_object()) return false;
+    const NodeRange<MemberRef> all = node_of(value).members();
+    // Only a key in brackets may end anywhere.
+    const TextStep next = StepScanner(rest).next();
     for (const auto [key, member] :
-         value.is_object() ? node_of(value).members() : NodeRange<MemberRef>()) {
+         next.is_identifier ? node_of(value).members_from(next.text) : all) {
       if (StepScanner inner = rest; inner.take_name(key.text())) {
         steps.push_back({std::string(key.text())});
-        if (node_of(find_member(value, key.text()).key) != key)
-          steps.back() = {.index = position, .is_position = true};
+        if (node_of(find_member(value, key.text()).key) != key) {
+          steps.back() = {.is_position = true};
+          for (auto each = all.begin(); (*each).key != key; ++each) ++steps.back().index;
+        }
         if (match({member, place_of(value)}, inner, steps)) return true;
         steps.resize(depth);
       }
-      ++position;
     }
     return false;
   }
@@ -200,17 +204,24 @@ class PathSetter {
   static bool passes_comment(ValueReader value, const std::vector<PathStep>& steps) {
     for (const PathStep& step : steps)
       if (step.name == comment_property || step.may_be_index) return false;
-    for (std::size_t i = 1; i < steps.size() && value.exists(); ++i) {
+    std::size_t last = 1;
+    for (ValueReader at = value; !if_literal(at)[comment_property].exists(); ++last) {
+      if (last + 1 == steps.size()) return false;
+      at = inside(at, steps[last]);
+    }
+    if (!text::is_identifier(steps[last].name)) return false;
+    for (std::size_t i = 1; i <= last; value = inside(value, steps[i++])) {
       // `edit_blocks` would rearrange these, and so change the paths of other values.
       if (steps[i].is_position || if_literal(value)["dynamic"].exists() ||
           if_literal(value)[0].is_list() ||
           likeness_of(node_of(value)) == BlockLikeness::impossible)
         return false;
-      if (if_literal(value)[comment_property].exists()) return text::is_identifier(steps[i].name);
-      value =
-          steps[i].is_index ? if_literal(value)[steps[i].index] : if_literal(value)[steps[i].name];
     }
-    return false;
+    return true;
+  }
+
+  static ValueReader inside(const ValueReader& value, const PathStep& step) {
+    return step.is_index ? if_literal(value)[step.index] : if_literal(value)[step.name];
   }
 
   /// @param argument what the first step names, or null if it is not set

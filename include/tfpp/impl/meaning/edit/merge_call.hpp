@@ -38,10 +38,17 @@ class MergeCall {
   MergeCall& operator=(const MergeCall&) = delete;
   ~MergeCall() = default;
 
-  /// Returns the last of several arguments, if it is an object that is written out.
-  [[nodiscard]] std::optional<Value> last_object() const {
+  /// Returns the last of several arguments, if it is an object that is written out. The result is
+  /// empty if no key of `added` can be among its own, because converting them all is slow.
+  [[nodiscard]] std::optional<Value> last_object(const ValueReader& added) const {
     if (!has_last_object()) return std::nullopt;
-    return value_of(arguments_.back());
+    const SyntaxNode object = arguments_.back();
+    for (const ObjectMember& member : added.members())
+      if (!constant_name(member)) return value_of(object);
+    for (SyntaxNode::Iterator key = object.begin(); key != object.end(); ++ ++key)
+      if ((*key).kind() != SyntaxKind::text || find_member(added, (*key).text()).key.exists())
+        return value_of(object);
+    return Object();
   }
 
   /// Returns what the arguments before the last yield. There must be some.
@@ -58,15 +65,21 @@ class MergeCall {
 
   /// Returns the call with other members in its last argument, unless that would lose line breaks
   /// or comments.
-  /// @param members those of `last_object`, changed or not, and then the new ones
-  [[nodiscard]] std::optional<Expr> with_last(const ValueReader& members) const {
+  /// @param old the result of `last_object`
+  /// @param members those of `old`, changed or not, and then the new ones
+  [[nodiscard]] std::optional<Expr> with_last(const ValueReader& old,
+                                              const ValueReader& members) const {
     const SyntaxNode object = arguments_.back();
-    if (!has_layout(span_of(object).in(text_))) return replaced(span_of(object), members.as_expr());
-    const std::optional<Value> before = last_object();
-    const ValueReader old(node_of(*before), {});
+    if (const std::string_view own = span_of(object).in(text_); !has_layout(own)) {
+      if (!old.empty() || object.empty()) return replaced(span_of(object), members.as_expr());
+      const std::string_view start = without_outer_space(own.substr(0, own.size() - 1));
+      return replaced(span_of(object),
+                      from_text(joined({start, start.ends_with(',') ? " " : ", ",
+                                        without_outer_space(to_native(members).substr(1))})));
+    }
     std::vector<SyntaxNode> parts;
     for (const SyntaxNode part : object) parts.push_back(part);
-    if (parts.size() != 2 * old.size() || !starts_line(object.end_offset() - 1))
+    if ((!old.empty() && parts.size() != 2 * old.size()) || !starts_line(object.end_offset() - 1))
       return std::nullopt;
 
     detail::text::ReplacedSpans edits(text_);
