@@ -8,12 +8,17 @@
 #include "statistics.hpp"
 #include "warm_memory.hpp"
 #include "workload_handwritten.hpp"
+#include "workload_mixed.hpp"
 #include "workload_runner.hpp"
+#include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/load.hpp>
 
 #include <boost/json.hpp>
 
+#include <algorithm>
 #include <cstddef>
+#include <cstdlib>
+#include <filesystem>
 #include <stdexcept>
 #include <string>
 #include <utility>
@@ -40,52 +45,53 @@ inline double seconds_to_parse(const std::string& text) {
   return seconds_of([&] {
     boost::json::monotonic_resource memory;
     const boost::json::value root = boost::json::parse(text, &memory);
-    if (!root.is_object()) throw std::runtime_error("unexpected parse result");
+    if (!root.is_structured()) throw std::runtime_error("unexpected parse result");
   });
 }
 
 inline double seconds_to_parse_with_default_allocator(const std::string& text) {
   return seconds_of([&] {
-    if (!boost::json::parse(text).is_object()) throw std::runtime_error("unexpected parse result");
+    if (!boost::json::parse(text).is_structured())
+      throw std::runtime_error("unexpected parse result");
   });
 }
 
-/// Returns 5,000 small resources with three templates each. A quarter of the templates have a call,
-/// a conditional or an index.
-inline std::string text_with_small_blocks() {
-  constexpr const char* extras[] = {"${cidrsubnet(var.cidr, 8, 7)}",
-                                    "${merge(local.tags, var.tags)}", "${var.big ? 3 : 1}",
-                                    "${aws_eip.all[0].id}"};
-  boost::json::object types;
-  for (const char* type :
-       {"aws_instance", "aws_subnet", "aws_sqs_queue", "aws_route53_record", "aws_eip"}) {
-    boost::json::object& blocks = types[type].emplace_object();
-    for (std::size_t i = 0; i < 1'000; ++i) {
-      blocks[std::to_string(i).insert(0, 1, 'r')] = {
-          {"vpc_id", "${aws_vpc.main.id}"},
-          {"name", "web-" + std::to_string(i) + ".${var.domain}"},
-          {"size", i},
-          {"kind", "standard"},
-          {"extra", i % 4 == 3 ? "${aws_subnet.r1.id}" : extras[i / 4 % 4]}};
-    }
+/// Adds the rows that compare the total time for `texts` with that of Boost.JSON's parser.
+inline void measure_texts(const Settings& settings, const std::vector<std::string>& texts,
+                          const std::string& name, double bar, Report& report) {
+  std::vector<double> load(4 * settings.runs);
+  std::vector<double> usual(load.size());
+  std::vector<double> monotonic(load.size());
+  for (std::size_t run = 0; run < load.size(); ++run) {
+    for (const std::string& text : texts) load[run] += seconds_to_load(text);
+    for (const std::string& text : texts)
+      usual[run] += seconds_to_parse_with_default_allocator(text);
+    for (const std::string& text : texts) monotonic[run] += seconds_to_parse(text);
   }
-  return boost::json::serialize(boost::json::object{{"resource", types}});
+  report.add(Row{"load / boost::json::parse, default allocator, " + name, "x", Bar::at_most, bar,
+                 ratio(minimum(load), minimum(usual))});
+  report.add(Row{"load / boost::json::parse, monotonic resource, " + name, "x", Bar::none, 0,
+                 ratio(minimum(load), minimum(monotonic))});
 }
 
-inline void measure_small_blocks(const Settings& settings, Report& report) {
-  const std::string text = text_with_small_blocks();
-  std::vector<double> load;
-  std::vector<double> usual;
-  std::vector<double> monotonic;
-  for (std::size_t run = 0; run < 4 * settings.runs; ++run) {
-    load.push_back(seconds_to_load(text));
-    usual.push_back(seconds_to_parse_with_default_allocator(text));
-    monotonic.push_back(seconds_to_parse(text));
+/// Returns the third-party `.tf.json` files in `TFPP_SHARED` that both sides read without errors.
+inline std::vector<std::string> public_files() {
+  const char* const shared = std::getenv("TFPP_SHARED");
+  if (shared == nullptr || *shared == '\0') return {};
+  const std::filesystem::path folder = std::filesystem::path(shared) / "corpus" / "tfjson";
+  if (!std::filesystem::is_directory(folder)) return {};
+  std::vector<std::string> texts;
+  for (const auto& entry : std::filesystem::directory_iterator(folder)) {
+    const std::string path = entry.path().string();
+    if (!path.ends_with(".tf.json")) continue;
+    int read_error = 0;
+    std::string text = tfpp::detail::read_file(path, read_error);
+    boost::system::error_code error;
+    if (boost::json::parse(text, error).is_structured() && tfpp::load(text))
+      texts.push_back(std::move(text));
   }
-  report.add(Row{"load / boost::json::parse, default allocator, small blocks", "x", Bar::at_most,
-                 0.85, ratio(minimum(load), minimum(usual))});
-  report.add(Row{"load / boost::json::parse, monotonic resource, small blocks", "x", Bar::none, 0,
-                 ratio(minimum(load), minimum(monotonic))});
+  std::ranges::sort(texts);
+  return texts;
 }
 
 inline void measure_load_against_parse(const Settings& settings, Style style,
@@ -132,7 +138,9 @@ inline void measure_load(const Settings& settings, const WorkloadRunner&, Report
   keep_memory_warm();
   measure_load_against_parse(settings, Style::pretty, "pretty", report);
   measure_load_against_parse(settings, Style::compact, "compact", report);
-  measure_small_blocks(settings, report);
+  measure_texts(settings, {workload_mixed()}, "mixed blocks", 1.0, report);
+  if (const std::vector<std::string> texts = public_files(); !texts.empty())
+    measure_texts(settings, texts, "public files", 0.95, report);
 
   const auto time_of = [&](std::size_t n) {
     return load_time_per_byte(workload_handwritten(n, Style::pretty), settings.runs);
