@@ -59,6 +59,14 @@ BOOST_AUTO_TEST_CASE(a_key_that_cannot_be_a_label_must_be_a_template) {
   BOOST_TEST(summary(R"({"locals":{"tags":{"${":{}}}})") == "Missing expression");
 }
 
+BOOST_AUTO_TEST_CASE(an_invalid_template_is_reported_each_time_it_occurs) {
+  const Loaded loaded =
+      load(R"({"locals":{"a":"${f(1)}","b":"${f(1 2)}","c":"${f(1)}","d":"${f(1 2)}"}})");
+  BOOST_REQUIRE(loaded.diagnostics().size() == 2U);
+  BOOST_TEST(loaded.diagnostics()[0].summary == "Missing argument separator");
+  BOOST_TEST(loaded.diagnostics()[1].summary == "Missing argument separator");
+}
+
 BOOST_AUTO_TEST_CASE(labels_are_compared_as_written_in_json) {
   for (const std::string_view label : {"$${x}", "${x}", "%%{a", "\ufeff", "a\r", "$$${"}) {
     const Document built =

@@ -4,14 +4,17 @@
 #include <tfpp/api/expr/native.hpp>
 #include <tfpp/api/grammar/types.hpp>
 #include <tfpp/impl/base/compiler.hpp>
+#include <tfpp/impl/base/text/key_text.hpp>
 #include <tfpp/impl/document/tape/tape.hpp>
 #include <tfpp/impl/files/load/loaded_form.hpp>
 #include <tfpp/impl/files/load/template_scan.hpp>
 #include <tfpp/impl/language/syntax/parser.hpp>
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -166,14 +169,12 @@ class StringEncoder {
   TFPP_NOINLINE bool append_parsed_template(std::string_view text) {
     check_syntax_size(text);
     if (parser_ == nullptr) parser_ = std::make_unique<ReusedParser>();
-    Parser& parser = parser_->parser;
-    parser.read_template(text);
-    if (parser.problems().empty()) {
+    if (parser_->accepts(text)) {
       append_expression(text, ExpressionFlag::is_template);
       return true;
     }
     append_raw(text);
-    problems_.assign(parser.problems().begin(), parser.problems().end());
+    problems_.assign(parser_->parser.problems().begin(), parser_->parser.problems().end());
     return false;
   }
 
@@ -181,6 +182,18 @@ class StringEncoder {
   struct ReusedParser {
     SyntaxTree tree{};
     Parser parser{tree};
+    /// Recent valid templates, by hash. Generated blocks repeat the same expressions.
+    std::array<std::string, 64> valid{};
+
+    /// Returns whether `text`, which is not empty, is valid. If not, `parser` has its problems.
+    bool accepts(std::string_view text) {
+      constexpr std::size_t longest_kept = 1024;
+      std::string& known = valid[text::hash(text) % valid.size()];
+      if (known == text) return true;
+      parser.read_template(text);
+      if (parser.problems().empty() && text.size() <= longest_kept) known = text;
+      return parser.problems().empty();
+    }
   };
 
   Tape& tape_;
