@@ -102,12 +102,16 @@ inline void check_finished(BlockRef block, BlockRef outer, BlockRef around) {
   if (block.row() == grammar::variable_block) check_default(block);
 }
 
+/// Returns whether `check_finished` examines the blocks of this row.
+inline bool may_be_unfinished(const grammar::BlockType& row) noexcept {
+  return row.has_required_items || row == grammar::variable_block;
+}
+
 /// Calls `visit(block, outer, around)` for each block of `document` that `check_finished` examines.
 template <class Visit>
 void for_each_checked_block(const Document& document, const Visit& visit) {
   const auto walk = [&](const auto& self, BlockRef at, BlockRef parent, BlockRef above) -> void {
-    if (at.row().has_required_items || at.row() == grammar::variable_block)
-      visit(at, parent, above);
+    if (may_be_unfinished(at.row())) visit(at, parent, above);
     // NOLINTNEXTLINE(readability-suspicious-call-argument): each moves up by one level
     for (const BlockRef nested : at.items().blocks()) self(self, nested, at, parent);
   };

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/document/tape/item_encoder.hpp>
 #include <tfpp/impl/document/tape/loaded_file.hpp>
+#include <tfpp/impl/document/write/block_check.hpp>
 #include <tfpp/impl/files/load/body_check.hpp>
 #include <tfpp/impl/files/load/declaration_check.hpp>
 #include <tfpp/impl/files/load/label.hpp>
@@ -72,6 +73,7 @@ class BlockLoader {
     OpenBody& body = state_.bodies().top();
     finish_block(state_.tape(), body.at);
     if (body.generates) add_flag(state_.tape().bytes_at(body.at), BlockFlag::generates_blocks);
+    may_have_unfinished_ = may_have_unfinished_ || may_be_unfinished(*body.row);
     if (body.row->has_required_items) {
       // A folded block had all its required items, so it needs no check.
       const bool is_folded = folding_ != nullptr && folding_->fold(state_);
@@ -84,6 +86,8 @@ class BlockLoader {
     }
     state_.bodies().pop();
   }
+
+  [[nodiscard]] bool may_have_unfinished() const noexcept { return may_have_unfinished_; }
 
   /// Returns label number `i` of the next block in the innermost body.
   LoadedLabel& label(std::size_t i) {
@@ -139,6 +143,7 @@ class BlockLoader {
   LoadReporter& reporter_;
   DeclarationCheck declarations_;
   OnceFolding* folding_ = nullptr;
+  bool may_have_unfinished_ = false;
   /// `max_labels` entries for each open body.
   ReusedStack<LoadedLabel> labels_{};
 };

@@ -87,7 +87,7 @@ class FileLoader {
     loss.clear();
     if (has_dropped_text_) loss = loss_text(diagnostics);
     if (needs_reading_) JsonReading::apply(document_);
-    exempt_unfinished_blocks(document_, context_.is_override);
+    if (may_have_unfinished_) exempt_unfinished_blocks(document_, context_.is_override);
   }
 
   /// Returns whether the text has no syntax errors.
@@ -126,6 +126,7 @@ class FileLoader {
                         (error_ && text.find_first_not_of(" \t\r\n") != std::string_view::npos);
     findings_ = loader.finish();
     needs_reading_ = !value_reading_ && loader.needs_reading();
+    may_have_unfinished_ = needs_reading_ || loader.may_have_unfinished();
   }
 
   /// Starts over if the text has invalid Unicode, which Terraform accepts but the parser rejects.
@@ -202,6 +203,7 @@ class FileLoader {
   std::optional<std::size_t> first_repair_{};
   bool folds_ = true;
   bool needs_reading_ = false;
+  bool may_have_unfinished_ = true;
   bool has_dropped_text_ = false;
 };
 

@@ -62,6 +62,7 @@ class JsonLoader {
   [[nodiscard]] bool must_stop() const noexcept { return values_.is_too_deep(); }
   /// Returns whether something else was found in the place of a block.
   [[nodiscard]] bool has_dropped_text() const noexcept { return has_dropped_text_; }
+  [[nodiscard]] bool may_have_unfinished() const noexcept { return blocks_.may_have_unfinished(); }
 
   void begin_object() { begin(Tag::object); }
   void begin_array() { begin(Tag::list); }
