@@ -75,6 +75,7 @@ endif()
 set_property(GLOBAL PROPERTY TFPP_SOURCE_FOLDER ${CMAKE_CURRENT_SOURCE_DIR}/src)
 include(cmake/tfppGenerate.cmake)
 include(cmake/tfppModules.cmake)
+include(cmake/tfppPrograms.cmake)
 
 if(TFPP_INSTALL)
   include(cmake/install.cmake)

@@ -57,6 +57,8 @@ install(FILES
   cmake/tfppGenerate.cmake
   cmake/tfppModules.cmake
   cmake/tfppPrebuilt.cmake
+  cmake/tfppPrograms.cmake
+  cmake/tfppTestMain.cpp
   ${CMAKE_CURRENT_BINARY_DIR}/tfppConfig.cmake
   ${CMAKE_CURRENT_BINARY_DIR}/tfppConfigVersion.cmake
   DESTINATION ${package_dir})

@@ -63,11 +63,11 @@ add_custom_target(tfpp_random_tests)
 # The programs of `./dev conformance`.
 add_custom_target(tfpp_conformance_tests)
 
-# tfpp_add_test(NAME [JUDGED|CONFORMANCE] [RANDOM]): adds one program and one ctest entry.
+# tfpp_add_suite(NAME [JUDGED|CONFORMANCE] [RANDOM]): adds one program and one ctest entry.
 # JUDGED programs run a real Terraform, so CI builds them with one compiler only. So do CONFORMANCE
 # programs, which take long: they are built on request, and run only with `ctest -C conformance`.
 # RANDOM programs contain randomized tests.
-function(tfpp_add_test name)
+function(tfpp_add_suite name)
   cmake_parse_arguments(PARSE_ARGV 1 test "JUDGED;CONFORMANCE;RANDOM" "" "")
   set(target tfpp_${name}_tests)
   add_executable(${target} ${tests_of_${name}})
@@ -97,16 +97,16 @@ function(tfpp_add_test name)
 endfunction()
 
 # The programs are few, because each one compiles the library's inline functions again.
-tfpp_add_test(syntax RANDOM)
-tfpp_add_test(expr RANDOM)
-tfpp_add_test(document RANDOM)
-tfpp_add_test(edit RANDOM)
-tfpp_add_test(laws RANDOM)
-tfpp_add_test(load RANDOM)
-tfpp_add_test(check RANDOM)
+tfpp_add_suite(syntax RANDOM)
+tfpp_add_suite(expr RANDOM)
+tfpp_add_suite(document RANDOM)
+tfpp_add_suite(edit RANDOM)
+tfpp_add_suite(laws RANDOM)
+tfpp_add_suite(load RANDOM)
+tfpp_add_suite(check RANDOM)
 target_compile_definitions(tfpp_check_tests PRIVATE TFPP_DOCS="${PROJECT_SOURCE_DIR}/docs")
-tfpp_add_test(functions)
-tfpp_add_test(project RANDOM)
+tfpp_add_suite(functions)
+tfpp_add_suite(project RANDOM)
 # unit/project/save/folder_update.test.cpp makes each of these calls fail in turn.
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
   foreach(call IN ITEMS open read write close fchmod chmod rename unlink mkdir rmdir)
@@ -127,15 +127,15 @@ if(NOT CMAKE_CXX_FLAGS MATCHES fsanitize)
   add_test(NAME finished_chains COMMAND tfpp_finished_chains)
 endif()
 
-tfpp_add_test(running RANDOM)
-tfpp_add_test(check_judged CONFORMANCE RANDOM)
-tfpp_add_test(expr_judged CONFORMANCE RANDOM)
-tfpp_add_test(files_judged CONFORMANCE RANDOM)
-tfpp_add_test(laws_judged CONFORMANCE RANDOM)
+tfpp_add_suite(running RANDOM)
+tfpp_add_suite(check_judged CONFORMANCE RANDOM)
+tfpp_add_suite(expr_judged CONFORMANCE RANDOM)
+tfpp_add_suite(files_judged CONFORMANCE RANDOM)
+tfpp_add_suite(laws_judged CONFORMANCE RANDOM)
 # terraform/judges.sh runs these two again with other versions of Terraform and with OpenTofu.
-tfpp_add_test(functions_judged CONFORMANCE RANDOM)
+tfpp_add_suite(functions_judged CONFORMANCE RANDOM)
 target_sources(tfpp_functions_judged_tests PRIVATE support/call_judge.cpp support/console_text.cpp)
-tfpp_add_test(runner_judged JUDGED RANDOM)
+tfpp_add_suite(runner_judged JUDGED RANDOM)
 
 # Start the slow tests first.
 set_tests_properties(check expr_judged files_judged laws_judged load project PROPERTIES COST 30)
@@ -144,7 +144,7 @@ if(TARGET tfpp_command)
   tfpp_generate(fixtures SCHEMA unit/files/schema/shapes.json
     unit/document/typed/collisions.json unit/document/typed/required.json)
   tfpp_generate(network MODULE unit/document/typed/network SOURCE ./network)
-  tfpp_add_test(tool RANDOM)
+  tfpp_add_suite(tool RANDOM)
   target_link_libraries(tfpp_tool_tests PRIVATE fixtures network)
   target_compile_definitions(tfpp_tool_tests PRIVATE TFPP_COMMAND="$<TARGET_FILE:tfpp_command>")
   add_dependencies(tfpp_tool_tests tfpp_command)

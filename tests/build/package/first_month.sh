@@ -69,7 +69,7 @@ cd infra
 git init -qb main
 cmake -S . -B build -G Ninja
 cmake --build build 2>&1 | tee "$work/log"
-[[ $(grep -c 'Building.*cmake_pch' "$work/log") == 1 ]] || fail 'the targets do not share one precompiled header'
+[[ $(grep -c 'Building.*cmake_pch' "$work/log") == 2 ]] || fail 'only the tests should precompile a header of their own'
 ! grep -E 'warning|run_program' "$work/log" || fail 'the build warns, or compiles the code that runs Terraform'
 echo '// An edit.' >>service.cpp
 compiled=$(cmake --build build | grep -o 'Building.*')

@@ -20,7 +20,7 @@ function(boost_library name text)
 endfunction()
 
 boost_library(json "#include <boost/json/src.hpp>")
-# The tests of a project from `tfpp init` name their own module.
+# For a project from `tfpp init`, tfpp_add_test supplies what `main` calls.
 set(framework "#include <boost/test/included/unit_test.hpp>")
 if(PROJECT_NAME STREQUAL tfpp)
   set(framework "#define BOOST_TEST_MODULE tfpp\n${framework}
