@@ -51,7 +51,9 @@ class CallScope final : public tfpp::detail::EvaluationHooks {
       return {tfpp::EvaluatedValue::string(text), 1};
     return values_.value_of(reference);
   }
-  bool may_have_function(std::string_view name) override { return !name.starts_with("provider::"); }
+  std::optional<bool> may_have_function(std::string_view name) override {
+    return !name.starts_with("provider::");
+  }
   const tfpp::detail::ProviderFunctions* functions_of(std::string_view /*name*/) override {
     return &built_in_;
   }

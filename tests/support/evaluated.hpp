@@ -40,7 +40,7 @@ class NamedValues final : public tfpp::detail::EvaluationHooks {
   }
   void allow_short_circuits(bool is_allowed) { short_circuits_ = is_allowed; }
   bool may_short_circuit() override { return short_circuits_; }
-  bool may_have_function(std::string_view name) override { return name == "newer"; }
+  std::optional<bool> may_have_function(std::string_view name) override { return name == "newer"; }
   bool may_have_provider(std::string_view local_name) override { return local_name != "absent"; }
 
  private:

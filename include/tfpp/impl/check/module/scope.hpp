@@ -59,7 +59,7 @@ class ModuleScope : public EvaluationHooks {
 
   TFPP_INLINE ReferencedValue value_of(const SyntaxNode& reference) override;
 
-  TFPP_INLINE bool may_have_function(std::string_view name) override;
+  TFPP_INLINE std::optional<bool> may_have_function(std::string_view name) override;
   bool may_short_circuit() override { return module_.has(grammar::short_circuit_since); }
 
   TFPP_INLINE std::optional<Product> product() override;

@@ -129,7 +129,7 @@ TFPP_INLINE ReferencedValue ModuleScope::value_of(const SyntaxNode& reference) {
   }
 }
 
-TFPP_INLINE bool ModuleScope::may_have_function(std::string_view name) {
+TFPP_INLINE std::optional<bool> ModuleScope::may_have_function(std::string_view name) {
   if (grammar::is_removed_function(name)) return !module_.has(grammar::removed_functions_since);
   return !name.starts_with("provider::") && grammar::function_since(name) != grammar::Since();
 }

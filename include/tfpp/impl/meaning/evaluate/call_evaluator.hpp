@@ -40,7 +40,9 @@ class CallEvaluator {
       if (target && !grammar::available(function->since, *target)) return call_other(name);
     }
     if (function == nullptr || function->traits.is_newer) {
-      if (!evaluator_.scope().may_have_function(name)) return call_other(name);
+      EvaluationHooks& scope = evaluator_.scope();
+      if (!scope.may_have_function(name).value_or(has_function(scope.target(), name)))
+        return call_other(name);
       if (function == nullptr) return call_unknown();
       if (function->result.empty()) return call_assumption(name);
     }

@@ -19,7 +19,9 @@ class ForwardingScope : public EvaluationHooks {
   ReferencedValue value_of(const SyntaxNode& reference) override {
     return outer_.value_of(reference);
   }
-  bool may_have_function(std::string_view name) override { return outer_.may_have_function(name); }
+  std::optional<bool> may_have_function(std::string_view name) override {
+    return outer_.may_have_function(name);
+  }
   bool may_short_circuit() override { return outer_.may_short_circuit(); }
   bool may_have_provider(std::string_view local_name) override {
     return outer_.may_have_provider(local_name);

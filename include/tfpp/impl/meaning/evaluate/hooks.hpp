@@ -2,10 +2,10 @@
 #pragma once
 
 #include <tfpp/api/evaluate/lookups.hpp>
+#include <tfpp/api/grammar/feature_versions.hpp>
 #include <tfpp/api/grammar/types.hpp>
 #include <tfpp/api/syntax/tree.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
-#include <tfpp/impl/meaning/evaluate/provider_functions.hpp>
 
 #include <cstddef>
 #include <optional>
@@ -14,6 +14,8 @@
 #include <vector>
 
 namespace tfpp::detail {
+
+class ProviderFunctions;
 
 /// Everything that the evaluator asks of its caller. `EvaluationScope` offers users the hooks that
 /// have no comment here, and documents them.
@@ -26,11 +28,16 @@ class EvaluationHooks {
 
   virtual ReferencedValue value_of([[maybe_unused]] const SyntaxNode& reference) { return {}; }
   /// Returns true if the target may have this function although Terraform 1.11 does not.
-  /// The default follows `target()`, or else Terraform 1.15.
-  virtual bool may_have_function(std::string_view name) { return has_function(target(), name); }
+  /// Without an answer, `target()` decides, or else Terraform 1.15.
+  virtual std::optional<bool> may_have_function([[maybe_unused]] std::string_view name) {
+    return std::nullopt;
+  }
   /// Returns true if `&&` and `||` may short-circuit, which they do not in Terraform 1.11.
   /// The default follows `target()`, or else Terraform 1.15.
-  virtual bool may_short_circuit() { return has_short_circuits(target()); }
+  virtual bool may_short_circuit() {
+    const std::optional<grammar::Target> own = target();
+    return !own || grammar::available(grammar::short_circuit_since, *own);
+  }
   /// Returns false if `required_providers` certainly lacks this local name, so that
   /// `provider::name::function` cannot be called.
   virtual bool may_have_provider([[maybe_unused]] std::string_view local_name) { return true; }

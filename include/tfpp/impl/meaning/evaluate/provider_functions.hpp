@@ -52,9 +52,8 @@ class ProviderFunctions {
   std::set<std::string> texts_{};
 };
 
-/// The defaults of `EvaluationHooks`.
+/// Returns whether `target`, or else Terraform 1.15, has this built-in function.
 bool has_function(std::optional<grammar::Target> target, std::string_view name);
-bool has_short_circuits(std::optional<grammar::Target> target);
 
 }  // namespace tfpp::detail
 

@@ -42,8 +42,4 @@ TFPP_INLINE bool has_function(std::optional<grammar::Target> target, std::string
   return function != nullptr && grammar::available(function->since, target.value_or(assumed));
 }
 
-TFPP_INLINE bool has_short_circuits(std::optional<grammar::Target> target) {
-  return !target || grammar::available(grammar::short_circuit_since, *target);
-}
-
 }  // namespace tfpp::detail

@@ -266,7 +266,7 @@ BOOST_AUTO_TEST_CASE(the_scope_of_a_template_asks_the_module) {
   scope.lacks_library("md5");
   BOOST_TEST(disk.lacking == "md5");
   BOOST_TEST(scope.may_short_circuit());
-  BOOST_TEST(!scope.may_have_function("newer"));
+  BOOST_TEST(!scope.may_have_function("newer").value_or(false));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -12,7 +12,7 @@ namespace evaluate_network_functions_tests {
 using namespace tfpp_test;
 
 struct WithNewerFunctions final : tfpp::detail::EvaluationHooks {
-  bool may_have_function(std::string_view /*name*/) override { return true; }
+  std::optional<bool> may_have_function(std::string_view /*name*/) override { return true; }
 };
 
 BOOST_AUTO_TEST_SUITE(evaluate_network_functions)

@@ -93,7 +93,7 @@ class Reduction : private EvaluationHooks {
 
   ReferencedValue value_of(const SyntaxNode& /*reference*/) override { return named_; }
   // The result may be for any product and version, so an unknown function is no certain failure.
-  bool may_have_function(std::string_view name) override {
+  std::optional<bool> may_have_function(std::string_view name) override {
     return !grammar::is_removed_function(name);
   }
   std::optional<grammar::Target> target() override { return grammar::Target(); }
