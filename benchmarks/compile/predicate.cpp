@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 // Only compiled, to count the functions that one predicate on a document needs.
-#include <tfpp/testing.hpp>
+#include <tfpp/predicates.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>

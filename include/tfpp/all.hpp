@@ -29,6 +29,7 @@
 #include <tfpp/minimum_version.hpp>
 #include <tfpp/ostream.hpp>
 #include <tfpp/plan.hpp>
+#include <tfpp/predicates.hpp>
 #include <tfpp/project.hpp>
 #include <tfpp/query_file.hpp>
 #include <tfpp/refactor.hpp>

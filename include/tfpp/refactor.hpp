@@ -15,7 +15,7 @@
 #include <tfpp/api/expr/compare.hpp>
 #include <tfpp/api/predicates/moves.hpp>
 #include <tfpp/api/refactor/suggestions.hpp>
-#include <tfpp/api/testing/subject.hpp>
+#include <tfpp/api/testing/folder_subject.hpp>
 #include <tfpp/format.hpp>
 #include <tfpp/load_directory.hpp>
 

@@ -159,9 +159,11 @@
 #include <tfpp/impl/check/testing/blocks.ipp>
 #include <tfpp/impl/check/testing/diagnostics.ipp>
 #include <tfpp/impl/check/testing/expectation.ipp>
+#include <tfpp/impl/check/testing/folder_subject.ipp>
 #include <tfpp/impl/check/testing/golden.ipp>
 #include <tfpp/impl/check/testing/matcher.ipp>
 #include <tfpp/impl/check/testing/matchers.ipp>
+#include <tfpp/impl/check/testing/parsing_matchers.ipp>
 #include <tfpp/impl/check/testing/references.ipp>
 #include <tfpp/impl/check/testing/reported.ipp>
 #include <tfpp/impl/check/testing/round_trip.ipp>

@@ -18,17 +18,14 @@
 /// After `using namespace tfpp;`, write `::` before GoogleTest's namespace `testing`.
 ///
 /// This header is expensive to compile: include it only in tests, and link
-/// `tfpp::compiled_library`.
+/// `tfpp::compiled_library`. For a test of documents alone, <tfpp/predicates.hpp> is cheaper.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/syntax/json#nested-block-mapping
 
-#include <tfpp/api/testing/blocks.hpp>
 #include <tfpp/api/testing/diagnostics.hpp>
 #include <tfpp/api/testing/golden.hpp>
-#include <tfpp/api/testing/references.hpp>
+#include <tfpp/api/testing/parsing_matchers.hpp>
 #include <tfpp/api/testing/round_trip.hpp>
 #include <tfpp/check.hpp>
-#include <tfpp/diff.hpp>
-#include <tfpp/format.hpp>
 #include <tfpp/load_directory.hpp>
-#include <tfpp/ostream.hpp>
+#include <tfpp/predicates.hpp>

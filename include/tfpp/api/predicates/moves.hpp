@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/testing/folder_subject.hpp>
 #include <tfpp/api/testing/selector.hpp>
-#include <tfpp/api/testing/subject.hpp>
 #include <tfpp/api/testing/verdict.hpp>
 
 namespace tfpp::testing {

@@ -3,6 +3,7 @@
 
 #include <tfpp/api/plan/values.hpp>
 #include <tfpp/api/testing/expectation.hpp>
+#include <tfpp/api/testing/parsing_matchers.hpp>
 #include <tfpp/api/testing/reported.hpp>
 #include <tfpp/api/testing/selector.hpp>
 #include <tfpp/blocks/resource.hpp>

@@ -3,8 +3,8 @@
 
 #include <tfpp/api/check/module_files.hpp>
 #include <tfpp/api/check/options.hpp>
+#include <tfpp/api/testing/folder_subject.hpp>
 #include <tfpp/api/testing/reported.hpp>
-#include <tfpp/api/testing/subject.hpp>
 
 #include <string_view>
 

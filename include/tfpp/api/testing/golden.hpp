@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/testing/subject.hpp>
+#include <tfpp/api/testing/folder_subject.hpp>
 #include <tfpp/write_options.hpp>
 
 namespace tfpp::testing {

@@ -156,13 +156,6 @@ template <std::convertible_to<Matcher>... More>
 ///     with("acl", not_("public-read"))
 [[nodiscard]] Matcher not_(const Matcher& matcher);
 
-/// Matches a string that contains a match for `pattern` (Perl syntax; `^` and `$` anchor to the
-/// whole string, or to lines after `(?m)`). A template such as `web-${var.env}` is decided only if
-/// its known parts suffice, or if the pattern asks about the source, with `\$` or `var\.`.
-///
-///     with("tags.Name", regex("^web-"))
-[[nodiscard]] Matcher regex(const std::string& pattern);
-
 /// Matches a string that contains `part`.
 ///
 ///     with("user_data", substring("PASSWORD="))
@@ -207,11 +200,6 @@ template <detail::NumberLike N>
 ///
 ///     with("threshold", close_to(0.8, 0.01))
 [[nodiscard]] Matcher close_to(double number, double tolerance);
-
-/// Matches the content of a JSON string or a `jsonencode` call, such as an IAM policy.
-///
-///     with("policy", json_text(superset({{"Version", "2012-10-17"}})))
-[[nodiscard]] Matcher json_text(const Matcher& content);
 
 /// Matches a known value for which `test` returns true. `test` takes one parameter, of a type that
 /// `ValueReader::as` can return. It returns `bool`, or `std::optional<bool>` if it may be unable to

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/access.hpp>
+#include <tfpp/api/load/loaded_directory.hpp>
 #include <tfpp/api/testing/verdict.hpp>
 #include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/document/model/holder.hpp>
-#include <tfpp/load_directory.hpp>
+#include <tfpp/load.hpp>
 
+#include <concepts>
 #include <memory>
 #include <optional>
 #include <string>
@@ -29,19 +32,24 @@ namespace testing {
 ///     has_resource(std::filesystem::path("modules/net"), ...)     a directory, as a module
 ///     has_resource(project, ...)                                  a project, root or local module
 ///
-/// Passing a string does not compile, because it could be either a path or JSON. A subject that
-/// fails to load, or has a file that was not read, fails every predicate except `has_diagnostic`,
-/// and the message shows why.
+/// The last three need <tfpp/testing.hpp>. Passing a string does not compile, because it could be
+/// either a path or JSON. A subject that fails to load, or has a file that was not read, fails
+/// every predicate except `has_diagnostic`, and the message shows why.
 class Subject {
  public:
   // NOLINTBEGIN(google-explicit-constructor): implicit conversion is this type's purpose.
   Subject(const Document& document);
   Subject(const Loaded& loaded);
-  Subject(const LoadedDirectory& directory);
-  template <class Path>
-    requires requires(const Path& path) { path.generic_u8string(); }
+  template <std::derived_from<LoadedDirectory> Directory, class Header = detail::TestingHeader>
+    requires detail::Included<Header>
+  Subject(const Directory& directory) {
+    bind(directory, "the directory");
+  }
+  template <class Path, class Header = detail::TestingHeader>
+    requires requires(const Path& path) { path.generic_u8string(); } && detail::Included<Header>
   Subject(const Path& path) : Subject(OnDisk(), PathText(path)) {}
-  template <detail::Holder H>
+  template <detail::Holder H, class Header = detail::TestingHeader>
+    requires detail::Included<Header>
   Subject(const H& holder)
       : Subject(
             Held(), [&](detail::Stamp& state) { return &detail::Access::stamp(holder, state); },

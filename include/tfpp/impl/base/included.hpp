@@ -27,6 +27,7 @@ struct SchemaHeader;      ///< Completed by schema.hpp.
 struct SourceMapHeader;   ///< Completed by source_map.hpp.
 struct StructsHeader;     ///< Completed by structs.hpp.
 struct TerraformHeader;   ///< Completed by terraform.hpp.
+struct TestingHeader;     ///< Completed by testing/folder_subject.hpp, which testing.hpp includes.
 struct TypedHeader;       ///< Completed by expr/typed.hpp, which expr.hpp includes.
 
 /// A class is instantiated during overload resolution, so its message comes before any error about
@@ -49,6 +50,7 @@ struct IncludeCheck : std::true_type {
   static_assert(!lacks<SourceMapHeader>, "include <tfpp/source_map.hpp> to write a source map");
   static_assert(!lacks<StructsHeader>, "include <tfpp/structs.hpp> to read a file with as<T>()");
   static_assert(!lacks<TerraformHeader>, "include <tfpp/terraform.hpp> to run Terraform");
+  static_assert(!lacks<TestingHeader>, "include <tfpp/testing.hpp> to test a path or a project");
   static_assert(!lacks<TypedHeader>, "include <tfpp/expr.hpp> to give an expression a type");
 };
 

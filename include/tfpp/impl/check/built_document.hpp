@@ -2,11 +2,22 @@
 #pragma once
 
 #include <tfpp/diagnostic.hpp>
+#include <tfpp/impl/document/model/load_record.hpp>
 #include <tfpp/impl/files/places/built_lines.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <string>
 
 namespace tfpp::detail {
+
+/// Returns the text that the lines of diagnostics refer to: the original of an unchanged document,
+/// and otherwise what `save` would write.
+inline std::string text_to_check(const Document& document, const WriteOptions& options,
+                                 Syntax syntax) {
+  const Source& source = DocumentAccess::source(document);
+  if (source.syntax == syntax && LoadRecord::is_as_loaded(document)) return source.text;
+  return text_in_syntax(document, options, syntax);
+}
 
 /// Returns the diagnostic for a document that cannot be serialized.
 inline Diagnostic not_writable(const Error& error, const std::string& file) {

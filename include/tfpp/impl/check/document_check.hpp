@@ -14,7 +14,6 @@
 #include <tfpp/impl/files/schema/bound_schemas.hpp>
 #include <tfpp/impl/meaning/edit/rewriter.hpp>
 #include <tfpp/load.hpp>
-#include <tfpp/rewrite.hpp>
 #include <tfpp/save.hpp>
 #include <tfpp/write_hcl.hpp>
 
@@ -38,9 +37,8 @@ class DocumentCheck {
   [[nodiscard]] Diagnostics run() {
     try {
       if (is_result_of_load()) return check_result(with_schemas({document_, {}}));
-      return check_text(text_in_syntax(
-          document_, {.layout = Layout::as_loaded, .target = target_, .override_file = true},
-          source_.syntax));
+      return check_text(
+          text_to_check(document_, {.target = target_, .override_file = true}, source_.syntax));
     } catch (const Error& error) {
       // The document was loaded with syntax errors, so check the original text.
       if (!source_.text.empty()) return check_text(source_.text);

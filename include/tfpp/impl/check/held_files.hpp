@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/check/options.hpp>
 #include <tfpp/api/load/loaded_directory.hpp>
 #include <tfpp/impl/base/file_text.hpp>
-#include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/document/model/holder.hpp>
 
-#include <algorithm>
 #include <cstddef>
 #include <functional>
 #include <map>
@@ -17,20 +14,16 @@
 #include <string_view>
 #include <vector>
 
+namespace tfpp {
+struct CheckOptions;
+}  // namespace tfpp
+
 namespace tfpp::detail {
 
 /// Returns the folder that holds a path in a project, or `.` for the project's own.
 inline std::string folder_of(const std::string& path) {
   const std::size_t slash = path.rfind('/');
   return slash == std::string::npos ? "." : path.substr(0, slash);
-}
-
-/// Returns the path in a project to which a local `source` leads from the folder `from`.
-inline std::string called_folder(const std::string& from, std::string_view source) {
-  std::string path = ModuleFolders::written_path_of(from, source);
-  std::ranges::replace(path, '\\', '/');
-  if (path.ends_with('/')) path.pop_back();
-  return path;
 }
 
 /// Returns false for most files that call no local module, so that they need not be parsed.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/api/check/known_findings.hpp>
+#include <tfpp/api/check/options.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>

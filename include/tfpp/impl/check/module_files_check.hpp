@@ -7,7 +7,6 @@
 #include <tfpp/impl/check/built_mistakes.hpp>
 #include <tfpp/impl/check/directory_check.hpp>
 #include <tfpp/impl/files/load/loss.hpp>
-#include <tfpp/rewrite.hpp>
 #include <tfpp/write_hcl.hpp>
 
 #include <algorithm>
@@ -54,11 +53,10 @@ class ModuleFilesCheck {
         // `override_file` lets an incomplete block through, so that the rules report its line.
         texts.push_back(
             {file.name, file.document->kind(),
-             text_in_syntax(*file.document,
-                            {.layout = Layout::as_loaded,
-                             .target = options_.target,
-                             .override_file = DocumentAccess::source(*file.document).is_loaded},
-                            file_syntax(file.name))});
+             text_to_check(*file.document,
+                           {.target = options_.target,
+                            .override_file = DocumentAccess::source(*file.document).is_loaded},
+                           file_syntax(file.name))});
       } catch (const Error& error) {
         const std::string& text = DocumentAccess::source(*file.document).text;
         if (text.empty()) {

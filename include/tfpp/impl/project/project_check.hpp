@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/check/options.hpp>
 #include <tfpp/check.hpp>
 #include <tfpp/impl/check/built_mistakes.hpp>
 #include <tfpp/impl/check/directory_check.hpp>

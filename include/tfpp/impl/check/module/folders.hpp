@@ -8,6 +8,7 @@
 #include <tfpp/load_directory.hpp>
 #include <tfpp/schema.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <deque>
 #include <map>
@@ -182,6 +183,14 @@ class ModuleFolders {
 
 /// Turns the root module's load errors into warnings in the parts that Terraform never reads.
 Diagnostics downgrade_unread(const CheckedModule& root, const Diagnostics& loaded);
+
+/// Returns the path in a project to which a local `source` leads from the folder `from`.
+inline std::string called_folder(const std::string& from, std::string_view source) {
+  std::string path = ModuleFolders::written_path_of(from, source);
+  std::ranges::replace(path, '\\', '/');
+  if (path.ends_with('/')) path.pop_back();
+  return path;
+}
 
 }  // namespace tfpp::detail
 

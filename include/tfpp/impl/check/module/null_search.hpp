@@ -2,8 +2,8 @@
 #pragma once
 
 #include <tfpp/access.hpp>
-#include <tfpp/impl/check/module/binding.hpp>
 #include <tfpp/impl/check/module/open_text.hpp>
+#include <tfpp/impl/check/module/root_values.hpp>
 #include <tfpp/impl/document/view/block_finder.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/language/grammar/backend_settings.hpp>

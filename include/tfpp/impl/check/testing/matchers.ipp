@@ -7,7 +7,6 @@
 #include <tfpp/impl/base/float_bits.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/check/testing/callable_matchers.hpp>
-#include <tfpp/impl/check/testing/json_matcher.hpp>
 #include <tfpp/impl/check/testing/list_matcher.hpp>
 #include <tfpp/impl/check/testing/logic_matchers.hpp>
 #include <tfpp/impl/check/testing/number_matchers.hpp>
@@ -20,7 +19,6 @@
 #include <functional>
 #include <initializer_list>
 #include <memory>
-#include <stdexcept>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -151,25 +149,12 @@ TFPP_INLINE Matcher expr_equal(std::string_view native) {
   }
 }
 
-TFPP_INLINE Matcher regex(const std::string& pattern) {
-  try {
-    return detail::make_matcher<detail::RegexRule>(pattern);
-  } catch (const std::runtime_error& error) {
-    return detail::invalid_matcher(
-        detail::joined({"regex: ", pattern, " is not a valid pattern: ", error.what()}));
-  }
-}
-
 TFPP_INLINE Matcher close_to(double number, double tolerance) {
   if (!detail::FloatBits(number).is_finite() || !detail::FloatBits(tolerance).is_finite() ||
       tolerance < 0)
     return detail::invalid_matcher(
         "close_to: expected a finite number and a finite, non-negative tolerance");
   return detail::make_matcher<detail::NearRule>(number, tolerance);
-}
-
-TFPP_INLINE Matcher json_text(const Matcher& content) {
-  return detail::Access::inherit_error(detail::make_matcher<detail::JsonRule>(content), content);
 }
 
 }  // namespace testing

@@ -3,15 +3,9 @@
 
 #include <tfpp/api/testing/subject.hpp>
 #include <tfpp/impl/base/inline.hpp>
-#include <tfpp/impl/base/system.hpp>
-#include <tfpp/impl/check/stamp.hpp>
-#include <tfpp/impl/check/testing/held_subject.hpp>
-#include <tfpp/impl/check/testing/module_tree.hpp>
-#include <tfpp/impl/files/load/file_selection.hpp>
+#include <tfpp/rules.hpp>
 
-#include <memory>
 #include <string_view>
-#include <utility>
 
 namespace tfpp::testing {
 
@@ -20,54 +14,12 @@ TFPP_INLINE Subject::Subject(const Document& document) : document_(&document) {
     problem_ = "cannot tell, because the document was loaded from a path without Terraform files";
 }
 TFPP_INLINE Subject::Subject(const Loaded& loaded) { bind(loaded, "the text"); }
-TFPP_INLINE Subject::Subject(const LoadedDirectory& directory) { bind(directory, "the directory"); }
 TFPP_INLINE Subject::~Subject() = default;
-
-TFPP_INLINE Subject::Subject(OnDisk /*tag*/, const PathText& name) {
-  if (detail::system::type_of(name) == detail::system::FileType::directory) {
-    const auto loaded = std::make_shared<const LoadedDirectory>(load_directory(name));
-    storage_ = loaded;
-    bind(*loaded, name);
-  } else {
-    const auto loaded = std::make_shared<const Loaded>(load_file(name));
-    storage_ = loaded;
-    bind(*loaded, name);
-  }
-}
-
-TFPP_INLINE Subject::Subject(Held /*tag*/,
-                             detail::FunctionRef<const detail::Memo*(detail::Stamp&)> stamp,
-                             detail::FunctionRef<void(detail::HeldFiles&)> present) {
-  detail::Stamp state;
-  const detail::Memo& memo = *stamp(state);
-  const auto files = detail::recall<detail::HeldSubject>(memo, std::move(state), present);
-  storage_ = files;
-  held_ = files.get();
-  document_ = &held_->blocks();
-  problem_ = held_->problem();
-  read_modules_ = [](const Subject& self) {
-    // Modules may have been installed since the last predicate.
-    if (!self.held_->files().saved_in.empty())
-      return std::make_shared<const detail::ModuleTrees>(*self.held_);
-    return detail::recall<detail::ModuleTrees>(self.held_->memo(), {}, *self.held_);
-  };
-}
 
 TFPP_INLINE void Subject::bind(const Loaded& loaded, std::string_view name) {
   text_ = &loaded;
   document_ = &loaded.partial();
   note(loaded.diagnostics(), name);
-}
-
-TFPP_INLINE void Subject::bind(const LoadedDirectory& directory, std::string_view name) {
-  directory_ = &directory;
-  document_ = &directory.partial();
-  read_modules_ = [](const Subject& self) {
-    return std::make_shared<const detail::ModuleTrees>(*self.directory_);
-  };
-  note(directory.diagnostics(), name);
-  if (problem_.empty() && !detail::has_configuration_file(directory.files()))
-    problem_ = detail::joined({"cannot tell, because ", name, " has no Terraform files"});
 }
 
 TFPP_INLINE void Subject::note(const Diagnostics& diagnostics, std::string_view name) {

@@ -131,13 +131,17 @@ class SubjectSearch {
     if (trees_ == nullptr) {
       files.emplace_back(&subject_.document(), "");
     } else {
-      for (const ModuleTree& tree : trees_->all)
-        for (const ModuleTree::TreeNode& node : tree.nodes())
+      for (const auto& tree : trees_->all)
+        for (const ModuleTree::TreeNode& node : tree->nodes)
           files.emplace_back(node.scope.document, node.directory->path() + "/main.tf");
     }
-    const HeldFiles* const held =
-        Access::held(subject_) == nullptr ? nullptr : &Access::held(subject_)->files();
-    return *(secrets_ = SubjectSecrets::of(files, held, indexes_.front()->secrets()));
+    // The templates are searched only if no earlier predicate has found the secrets.
+    SourcesByPath templates;
+    const auto sources = [&](const std::string& path) {
+      if (!templates) templates = trees_->templates();
+      return templates(path);
+    };
+    return *(secrets_ = SubjectSecrets::of(files, sources, indexes_.front()->secrets()));
   }
 
   [[nodiscard]] bool has_type(const grammar::BlockType& row) const {
@@ -179,8 +183,7 @@ class SubjectSearch {
   void select(bool reads_modules) {
     if (const HeldSubject* held = Access::held(subject_)) {
       trees_ = subject_.read_modules_(subject_);
-      for (const ModuleTree& tree : trees_->all)
-        select_in(tree, HeldSubject::in_folder(tree.root()));
+      for (const auto& tree : trees_->all) select_in(*tree, HeldSubject::in_folder(tree->root()));
       for (const std::string& name : held->files().missing_states) {
         if (!Access::selects(selector_, grammar::data_block.name, remote_state_type, name))
           continue;
@@ -190,7 +193,7 @@ class SubjectSearch {
     } else if (Access::directory(subject_) != nullptr &&
                (Access::enters_modules(selector_) || reads_modules)) {
       trees_ = subject_.read_modules_(subject_);
-      select_in(trees_->all.front(), {});
+      select_in(*trees_->all.front(), {});
     } else {
       scope_.document = &subject_.document();
       select_in(scope_);
@@ -204,7 +207,7 @@ class SubjectSearch {
   }
 
   void select_in(const ModuleTree& tree, std::string_view folder) {
-    for (const ModuleTree::TreeNode& node : tree.nodes()) {
+    for (const ModuleTree::TreeNode& node : tree.nodes) {
       std::size_t first = found_.size();
       for (select_in(node.scope); first < found_.size(); ++first) {
         Candidate& found = found_[first];
@@ -216,7 +219,7 @@ class SubjectSearch {
       }
       if (!Access::enters_modules(selector_)) return;
     }
-    if (left_out_.empty()) left_out_ = tree.left_out();
+    if (left_out_.empty()) left_out_ = tree.left_out;
   }
 
   void select_in(const TestedModule& module) {

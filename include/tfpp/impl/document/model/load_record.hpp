@@ -38,6 +38,12 @@ class LoadRecord {
     return record->matches(document) ? record : nullptr;
   }
 
+  /// Returns whether a document is as it was loaded, with errors or without.
+  [[nodiscard]] static bool is_as_loaded(const Document& document) {
+    const auto* const record = DocumentAccess::source(document).record.get<LoadRecord>();
+    return record != nullptr && record->matches(document);
+  }
+
   [[nodiscard]] const Conditions& conditions() const noexcept { return conditions_; }
 
  private:

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/api/plan/offline.hpp>
-#include <tfpp/api/testing/subject.hpp>
+#include <tfpp/api/testing/folder_subject.hpp>
 #include <tfpp/impl/check/testing/held_subject.hpp>
 #include <tfpp/impl/files/load/loss.hpp>
 #include <tfpp/impl/project/folder_access.hpp>
