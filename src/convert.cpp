@@ -2,4 +2,4 @@
 // Converts documents to C++.
 #include <tfpp/impl/base/separate.hpp>
 // The definitions:
-#include <tfpp/impl/files/convert/convert.ipp>
+#include <tfpp/impl/tools/convert/convert.ipp>

@@ -2,6 +2,6 @@
 // Projects and their checks.
 #include <tfpp/impl/base/separate.hpp>
 // The definitions:
-#include <tfpp/impl/project/folders.ipp>
-#include <tfpp/impl/project/project.ipp>
-#include <tfpp/impl/project/report.ipp>
+#include <tfpp/impl/tools/projects/folders.ipp>
+#include <tfpp/impl/tools/projects/project.ipp>
+#include <tfpp/impl/tools/projects/report.ipp>

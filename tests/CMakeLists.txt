@@ -107,7 +107,7 @@ tfpp_add_suite(check RANDOM)
 target_compile_definitions(tfpp_check_tests PRIVATE TFPP_DOCS="${PROJECT_SOURCE_DIR}/docs")
 tfpp_add_suite(functions)
 tfpp_add_suite(project RANDOM)
-# unit/project/save/folder_update.test.cpp makes each of these calls fail in turn.
+# unit/tools/projects/save/folder_update.test.cpp makes each of these calls fail in turn.
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
   foreach(call IN ITEMS open read write close fchmod chmod rename unlink mkdir rmdir)
     target_link_options(tfpp_project_tests PRIVATE LINKER:--wrap=${call})
@@ -141,7 +141,7 @@ tfpp_add_suite(runner_judged JUDGED RANDOM)
 set_tests_properties(check expr_judged files_judged laws_judged load project PROPERTIES COST 30)
 
 if(TARGET tfpp_command)
-  tfpp_generate(fixtures SCHEMA unit/files/schema/shapes.json
+  tfpp_generate(fixtures SCHEMA unit/features/schemas/shapes.json
     unit/document/typed/collisions.json unit/document/typed/required.json)
   tfpp_generate(network MODULE unit/document/typed/network SOURCE ./network)
   tfpp_add_suite(tool RANDOM)
@@ -154,4 +154,4 @@ add_subdirectory(build/constraints)
 add_subdirectory(build/headers)
 add_subdirectory(build/scripts)
 add_subdirectory(docs)
-add_subdirectory(unit/check/testing/frameworks)
+add_subdirectory(unit/features/testing/frameworks)

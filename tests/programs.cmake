@@ -23,28 +23,29 @@ tfpp_assign(document
 tfpp_assign(edit
   unit/document/view/
   unit/document/backend_config unit/document/model/commented unit/document/model/joined_requirements
-  unit/document/query_file unit/document/test_file unit/document/variable_values unit/files/json)
+  unit/document/query_file unit/document/test_file unit/document/variable_values unit/load/json)
 tfpp_assign(laws
   laws/
-  unit/files/load/comments unit/meaning/edit/callbacks unit/meaning/edit/nested)
+  unit/features/edit/callbacks unit/features/edit/nested unit/load/comments)
 tfpp_assign(load
-  unit/document/write/ unit/files/ unit/language/
-  unit/base/mapped_file unit/base/system unit/document/save)
+  unit/document/write/ unit/features/directories/ unit/features/rewrite/ unit/language/ unit/load/ unit/tools/convert/
+  unit/base/mapped_file unit/base/system unit/compare/verify unit/document/save unit/load/places/hcl_items
+  unit/load/places/path_finder)
 tfpp_assign(check
-  unit/check/ unit/files/schema/ unit/meaning/evaluate/ unit/meaning/fill/
-  unit/base/opaque unit/files/places/built_lines unit/files/places/document_places unit/files/schema
-  unit/files/schema_diff unit/language/rules unit/meaning/evaluate unit/meaning/fill)
+  unit/evaluate/ unit/features/check/ unit/features/functions/evaluator/ unit/features/schemas/
+  unit/features/templates/ unit/load/places/ unit/load/schema/
+  unit/base/opaque unit/features/functions/evaluate unit/features/functions/file_functions
+  unit/features/functions/function_rules unit/features/functions/functions unit/language/rules)
 tfpp_assign(functions
-  unit/meaning/evaluate/functions/
-  unit/meaning/evaluate/number_format unit/meaning/evaluate/unknown_values)
+  unit/features/functions/)
 tfpp_assign(project
-  stored/ unit/check/testing/ unit/meaning/structs/ unit/project/
-  laws/false_passes laws/policies laws/references laws/states unit/check/built_lint unit/check/built_mistakes
-  unit/document/write/mistakes unit/files/load/broken_files unit/files/load/repeated_keys
-  unit/files/source_map unit/meaning/edit/deep_merge unit/meaning/scope unit/meaning/structs)
+  stored/ unit/features/settings/ unit/features/testing/ unit/tools/moves/ unit/tools/plans/ unit/tools/projects/
+  laws/false_passes laws/policies laws/references laws/states unit/document/write/mistakes
+  unit/features/check/built_lint unit/features/check/built_mistakes unit/features/edit/deep_merge
+  unit/features/edit/scope unit/load/broken_files unit/load/repeated_keys unit/load/source_map)
 tfpp_assign(running
-  unit/project/terraform/
-  laws/crashes laws/moved_from unit/base/read_file unit/base/replacement_file unit/project/save/folder_boundary)
+  unit/tools/terraform/
+  laws/crashes laws/moved_from unit/base/read_file unit/base/replacement_file unit/tools/projects/save/folder_boundary)
 tfpp_assign(check_judged
   terraform/conformance/bug_cases terraform/conformance/check_verdicts terraform/conformance/grammar_acceptance
   terraform/conformance/mutations)

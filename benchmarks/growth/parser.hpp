@@ -3,7 +3,7 @@
 #pragma once
 
 #include "comparison.hpp"
-#include <tfpp/api/expr/native.hpp>
+#include <tfpp/api/document/expr/native.hpp>
 
 #include <string>
 #include <string_view>

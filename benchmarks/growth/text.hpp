@@ -6,9 +6,9 @@
 #include "inputs.hpp"
 #include <tfpp/api/load/json_value.hpp>
 #include <tfpp/evaluate.hpp>
-#include <tfpp/impl/check/module/source_address.hpp>
-#include <tfpp/impl/files/convert/cpp_names.hpp>
+#include <tfpp/impl/features/check/module/source_address.hpp>
 #include <tfpp/impl/language/syntax/version_matching.hpp>
+#include <tfpp/impl/tools/convert/cpp_names.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/schema.hpp>
 #include <tfpp/structs.hpp>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/view/block_view.hpp>
-#include <tfpp/api/view/references.hpp>
+#include <tfpp/api/document/view/block_view.hpp>
+#include <tfpp/api/document/view/references.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/impl/document/view/walk.hpp>
 #include <tfpp/impl/language/grammar/built_ins.hpp>

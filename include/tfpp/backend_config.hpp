@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/meaning/edit/values_file.hpp>
+#include <tfpp/impl/features/edit/values_file.hpp>
 
 #include <initializer_list>
 #include <utility>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/built_in/all.hpp>
+#include <tfpp/api/document/built_in/all.hpp>
 #include <tfpp/impl/language/grammar/backend_settings.hpp>
 
 #include <source_location>

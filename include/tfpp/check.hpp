@@ -10,8 +10,8 @@
 // See docs/architecture/check.md and
 // https://developer.hashicorp.com/terraform/cli/commands/validate
 
-#include <tfpp/api/check/module_files.hpp>
-#include <tfpp/api/check/options.hpp>
+#include <tfpp/api/features/check/module_files.hpp>
+#include <tfpp/api/features/check/options.hpp>
 #include <tfpp/format.hpp>
 #include <tfpp/load_directory.hpp>
 
@@ -72,5 +72,5 @@ namespace tfpp {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/check/check.ipp>
+#include <tfpp/impl/features/check/check.ipp>
 #endif

@@ -120,5 +120,5 @@ struct Equality {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/meaning/compare/compare.ipp>
+#include <tfpp/impl/compare/compare.ipp>
 #endif

@@ -71,5 +71,5 @@ std::vector<CppFile> cpp_files(std::vector<LoadedFile> files, const CppOptions& 
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/files/convert/convert.ipp>
+#include <tfpp/impl/tools/convert/convert.ipp>
 #endif

@@ -9,7 +9,7 @@
 // See docs/architecture/language.md and
 // https://developer.hashicorp.com/terraform/cli/commands/validate
 
-#include <tfpp/api/diagnostic/finding.hpp>
+#include <tfpp/api/language/diagnostic/finding.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/text_stream.hpp>
 

@@ -7,8 +7,8 @@
 /// @see <tfpp/compare.hpp> for what counts as a difference
 
 #include <tfpp/api/compare/change.hpp>
-#include <tfpp/api/expr/compare.hpp>
-#include <tfpp/api/syntax/address.hpp>
+#include <tfpp/api/document/expr/compare.hpp>
+#include <tfpp/api/language/syntax/address.hpp>
 #include <tfpp/compare.hpp>
 #include <tfpp/format.hpp>
 #include <tfpp/impl/language/grammar/built_ins.hpp>
@@ -124,5 +124,5 @@ template <std::derived_from<Document> T>
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/meaning/compare/diff.ipp>
+#include <tfpp/impl/compare/diff.ipp>
 #endif

@@ -2,16 +2,16 @@
 #pragma once
 
 #include <tfpp/access.hpp>
-#include <tfpp/api/edit/comments.hpp>
-#include <tfpp/api/edit/deep_merge.hpp>
-#include <tfpp/api/edit/member.hpp>
-#include <tfpp/api/edit/nested.hpp>
-#include <tfpp/api/edit/rename_options.hpp>
+#include <tfpp/api/features/edit/comments.hpp>
+#include <tfpp/api/features/edit/deep_merge.hpp>
+#include <tfpp/api/features/edit/member.hpp>
+#include <tfpp/api/features/edit/nested.hpp>
+#include <tfpp/api/features/edit/rename_options.hpp>
 #include <tfpp/blocks/changes.hpp>
 #include <tfpp/blocks/locals.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/document/model/holder.hpp>
-#include <tfpp/impl/meaning/edit/block_pattern.hpp>
+#include <tfpp/impl/features/edit/block_pattern.hpp>
 
 #include <concepts>
 #include <cstddef>
@@ -218,5 +218,5 @@ void move_block(Document& from, std::string_view address, Document& to);
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/meaning/edit/edit.ipp>
+#include <tfpp/impl/features/edit/edit.ipp>
 #endif

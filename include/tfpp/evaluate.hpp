@@ -3,7 +3,7 @@
 
 #include <tfpp/api/evaluate/budget.hpp>
 #include <tfpp/api/evaluate/scope.hpp>
-#include <tfpp/api/syntax/tree.hpp>
+#include <tfpp/api/language/syntax/tree.hpp>
 #include <tfpp/impl/language/grammar/type_keywords.hpp>
 
 #include <string_view>
@@ -43,5 +43,5 @@ Evaluated evaluate(const SyntaxTree& tree, std::string_view source, EvaluationHo
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/meaning/evaluate/evaluate.ipp>
+#include <tfpp/impl/features/functions/evaluator/evaluate.ipp>
 #endif

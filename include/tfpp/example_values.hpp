@@ -24,5 +24,5 @@ namespace tfpp {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/meaning/evaluate/example_values.ipp>
+#include <tfpp/impl/features/templates/example_values.ipp>
 #endif

@@ -10,14 +10,14 @@
 /// Start with `Expr` in expr/expr.hpp. Examples show the resulting expression in native syntax.
 /// @see https://developer.hashicorp.com/terraform/language/expressions
 
-#include <tfpp/api/expr/compare.hpp>
-#include <tfpp/api/expr/directives.hpp>
-#include <tfpp/api/expr/functions.hpp>
-#include <tfpp/api/expr/iteration.hpp>
-#include <tfpp/api/expr/literal.hpp>
-#include <tfpp/api/expr/native.hpp>
-#include <tfpp/api/expr/reference.hpp>
-#include <tfpp/api/expr/references.hpp>
-#include <tfpp/api/expr/template.hpp>
-#include <tfpp/api/expr/typed.hpp>
-#include <tfpp/api/expr/visit.hpp>
+#include <tfpp/api/document/expr/compare.hpp>
+#include <tfpp/api/document/expr/directives.hpp>
+#include <tfpp/api/document/expr/functions.hpp>
+#include <tfpp/api/document/expr/iteration.hpp>
+#include <tfpp/api/document/expr/literal.hpp>
+#include <tfpp/api/document/expr/native.hpp>
+#include <tfpp/api/document/expr/reference.hpp>
+#include <tfpp/api/document/expr/references.hpp>
+#include <tfpp/api/document/expr/template.hpp>
+#include <tfpp/api/document/expr/typed.hpp>
+#include <tfpp/api/document/expr/visit.hpp>

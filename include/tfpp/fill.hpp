@@ -49,5 +49,5 @@ void fill_variables(Document& document, const ValueView& values);
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/meaning/fill/fill.ipp>
+#include <tfpp/impl/features/templates/fill.ipp>
 #endif

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/expr/formatting.hpp>
+#include <tfpp/api/document/expr/formatting.hpp>
 #include <tfpp/ostream.hpp>
 
 #include <concepts>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/tables/files.hpp>
-#include <tfpp/api/grammar/types.hpp>
+#include <tfpp/api/language/grammar/tables/files.hpp>
+#include <tfpp/api/language/grammar/types.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/base/text/short_text.hpp>
 

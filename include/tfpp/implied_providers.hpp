@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/access.hpp>
-#include <tfpp/api/expr/visit.hpp>
+#include <tfpp/api/document/expr/visit.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/impl/language/grammar/built_ins.hpp>
 

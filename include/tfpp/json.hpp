@@ -11,14 +11,14 @@
 ///
 /// @see https://developer.hashicorp.com/terraform/language/syntax/json#expression-mapping
 
-#include <tfpp/api/expr/value_sink.hpp>
-#include <tfpp/api/expr/value_view.hpp>
+#include <tfpp/api/document/expr/value_sink.hpp>
+#include <tfpp/api/document/expr/value_view.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/fwd.hpp>
 #include <tfpp/impl/base/included.hpp>
 #include <tfpp/impl/document/expr/value_from.hpp>
-#include <tfpp/impl/files/json/tree_builder.hpp>
-#include <tfpp/impl/files/json/tree_text.hpp>
+#include <tfpp/impl/load/json/tree_builder.hpp>
+#include <tfpp/impl/load/json/tree_text.hpp>
 #include <tfpp/value.hpp>
 
 #include <boost/json/array.hpp>

@@ -3,7 +3,7 @@
 
 // Loads a file in JSON or native syntax into a `Document`.
 
-#include <tfpp/api/diagnostic/load_result.hpp>
+#include <tfpp/api/language/diagnostic/load_result.hpp>
 #include <tfpp/api/load/loaded_value.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/document.hpp>
@@ -119,5 +119,5 @@ struct LoadHeader {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/files/load/load.ipp>
+#include <tfpp/impl/load/load.ipp>
 #endif

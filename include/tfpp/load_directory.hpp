@@ -60,5 +60,5 @@ LoadedDirectory with_schemas(const LoadedDirectory& directory, const LoadOptions
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/files/load/load_directory.ipp>
+#include <tfpp/impl/features/directories/load_directory.ipp>
 #endif

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/access.hpp>
-#include <tfpp/api/edit/override.hpp>
+#include <tfpp/api/features/edit/override.hpp>
 #include <tfpp/compare.hpp>
 #include <tfpp/format.hpp>
 
@@ -66,5 +66,5 @@ Stream& operator<<(Stream& stream, const MergeConflict& conflict) {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/meaning/edit/merge.ipp>
+#include <tfpp/impl/features/edit/merge.ipp>
 #endif

@@ -3,7 +3,7 @@
 
 // Finds the oldest Terraform or OpenTofu version that supports a configuration.
 
-#include <tfpp/api/grammar/version_text.hpp>
+#include <tfpp/api/language/grammar/version_text.hpp>
 #include <tfpp/check.hpp>
 
 #include <string>
@@ -33,5 +33,5 @@ namespace tfpp {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/check/minimum_version.ipp>
+#include <tfpp/impl/features/check/minimum_version.ipp>
 #endif

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/expr/operators.hpp>
-#include <tfpp/api/syntax/address.hpp>
+#include <tfpp/api/document/expr/operators.hpp>
+#include <tfpp/api/language/syntax/address.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/file_kind.hpp>

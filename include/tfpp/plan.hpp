@@ -14,10 +14,10 @@
 /// @see https://developer.hashicorp.com/terraform/internals/json-format
 
 #include <tfpp/api/compare/change.hpp>
-#include <tfpp/api/expr/compare.hpp>
-#include <tfpp/api/plan/aws_iam.hpp>
-#include <tfpp/api/plan/loading.hpp>
-#include <tfpp/api/plan/mocks.hpp>
-#include <tfpp/api/plan/offline.hpp>
-#include <tfpp/api/predicates/plans.hpp>
+#include <tfpp/api/document/expr/compare.hpp>
+#include <tfpp/api/tools/plans/aws_iam.hpp>
+#include <tfpp/api/tools/plans/loading.hpp>
+#include <tfpp/api/tools/plans/mocks.hpp>
+#include <tfpp/api/tools/plans/offline.hpp>
+#include <tfpp/api/tools/predicates/plans.hpp>
 #include <tfpp/format.hpp>

@@ -11,8 +11,8 @@
 /// <tfpp/testing.hpp> adds `checks_clean`, `round_trips`, `matches_golden`, the matchers `regex`
 /// and `json_text`, and paths, directories and projects as subjects.
 
-#include <tfpp/api/testing/blocks.hpp>
-#include <tfpp/api/testing/references.hpp>
+#include <tfpp/api/features/testing/blocks.hpp>
+#include <tfpp/api/features/testing/references.hpp>
 #include <tfpp/diff.hpp>
 #include <tfpp/format.hpp>
 #include <tfpp/load.hpp>

@@ -13,8 +13,8 @@
 ///
 /// @see docs/projects.md
 
-#include <tfpp/api/predicates/projects.hpp>
-#include <tfpp/api/project/project.hpp>
+#include <tfpp/api/tools/predicates/projects.hpp>
+#include <tfpp/api/tools/projects/project.hpp>
 #include <tfpp/format.hpp>
 #include <tfpp/identifiers.hpp>
 #include <tfpp/plan.hpp>

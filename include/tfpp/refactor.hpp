@@ -12,10 +12,10 @@
 /// @see https://developer.hashicorp.com/terraform/language/modules/develop/refactoring
 
 #include <tfpp/api/compare/change.hpp>
-#include <tfpp/api/expr/compare.hpp>
-#include <tfpp/api/predicates/moves.hpp>
-#include <tfpp/api/refactor/suggestions.hpp>
-#include <tfpp/api/testing/folder_subject.hpp>
+#include <tfpp/api/document/expr/compare.hpp>
+#include <tfpp/api/features/testing/folder_subject.hpp>
+#include <tfpp/api/tools/moves/suggestions.hpp>
+#include <tfpp/api/tools/predicates/moves.hpp>
 #include <tfpp/format.hpp>
 #include <tfpp/load_directory.hpp>
 
@@ -47,5 +47,5 @@ namespace tfpp {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/project/predicates/refactor.ipp>
+#include <tfpp/impl/tools/predicates/refactor.ipp>
 #endif

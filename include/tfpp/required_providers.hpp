@@ -75,5 +75,5 @@ void require_used_providers(DocumentsRef documents, std::initializer_list<KnownP
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/meaning/edit/required_providers.ipp>
+#include <tfpp/impl/features/edit/required_providers.ipp>
 #endif

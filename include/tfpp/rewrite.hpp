@@ -70,5 +70,5 @@ struct RewriteHeader {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/files/rewrite/rewrite.ipp>
+#include <tfpp/impl/features/rewrite/rewrite.ipp>
 #endif

@@ -10,13 +10,13 @@
 #pragma once
 
 #include <tfpp/api/base/path_text.hpp>
-#include <tfpp/api/diagnostic/load_result.hpp>
-#include <tfpp/api/schema/schemas.hpp>
+#include <tfpp/api/language/diagnostic/load_result.hpp>
+#include <tfpp/api/load/schema/schemas.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/format.hpp>
-#include <tfpp/impl/files/schema/built_in.hpp>
 #include <tfpp/impl/language/grammar/built_ins.hpp>
+#include <tfpp/impl/load/schema/built_in.hpp>
 
 #include <string>
 #include <string_view>
@@ -102,5 +102,5 @@ struct SchemaHeader {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/files/schema/schema.ipp>
+#include <tfpp/impl/features/schemas/schema.ipp>
 #endif

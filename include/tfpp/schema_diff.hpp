@@ -2,7 +2,7 @@
 // Compares two versions of provider schemas.
 #pragma once
 
-#include <tfpp/api/schema/change.hpp>
+#include <tfpp/api/features/schemas/change.hpp>
 #include <tfpp/format.hpp>
 #include <tfpp/schema.hpp>
 
@@ -68,5 +68,5 @@ class SchemaDifference {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/files/schema/schema_diff.ipp>
+#include <tfpp/impl/features/schemas/schema_diff.ipp>
 #endif

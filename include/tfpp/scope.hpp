@@ -149,5 +149,5 @@ class Scope {  // Write ::Scope for a type of your own.
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/meaning/edit/scope.ipp>
+#include <tfpp/impl/features/edit/scope.ipp>
 #endif

@@ -43,5 +43,5 @@ struct SourceMapHeader {  // See base/included.hpp.
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/files/places/source_map.ipp>
+#include <tfpp/impl/load/places/source_map.ipp>
 #endif

@@ -23,7 +23,7 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/blocks/variable.hpp>
-#include <tfpp/impl/meaning/structs/reading.hpp>
+#include <tfpp/impl/features/settings/reading.hpp>
 #include <tfpp/variable_values.hpp>
 
 #include <concepts>
@@ -122,5 +122,5 @@ template <detail::PlainStruct T>
 
 #define TFPP_HAS_STRUCTS
 #ifdef TFPP_HAS_LOADED_VALUE
-#include <tfpp/impl/files/load/open_data.hpp>
+#include <tfpp/impl/load/data/open_data.hpp>
 #endif

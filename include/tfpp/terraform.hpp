@@ -20,13 +20,13 @@
 #error "tfpp cannot run Terraform on Windows; save the files and run terraform yourself"
 #endif
 
-#include <tfpp/api/predicates/terraform.hpp>
-#include <tfpp/api/terraform/error.hpp>
-#include <tfpp/api/terraform/options.hpp>
-#include <tfpp/api/terraform/program.hpp>
-#include <tfpp/api/terraform/project.hpp>
-#include <tfpp/api/terraform/results.hpp>
-#include <tfpp/api/terraform/working_directory.hpp>
+#include <tfpp/api/tools/predicates/terraform.hpp>
+#include <tfpp/api/tools/terraform/error.hpp>
+#include <tfpp/api/tools/terraform/options.hpp>
+#include <tfpp/api/tools/terraform/program.hpp>
+#include <tfpp/api/tools/terraform/project.hpp>
+#include <tfpp/api/tools/terraform/results.hpp>
+#include <tfpp/api/tools/terraform/working_directory.hpp>
 #include <tfpp/format.hpp>
 #include <tfpp/project.hpp>
 #include <tfpp/temporary_directory.hpp>

@@ -22,10 +22,10 @@
 ///
 /// @see https://developer.hashicorp.com/terraform/language/syntax/json#nested-block-mapping
 
-#include <tfpp/api/testing/diagnostics.hpp>
-#include <tfpp/api/testing/golden.hpp>
-#include <tfpp/api/testing/parsing_matchers.hpp>
-#include <tfpp/api/testing/round_trip.hpp>
+#include <tfpp/api/features/testing/diagnostics.hpp>
+#include <tfpp/api/features/testing/golden.hpp>
+#include <tfpp/api/features/testing/parsing_matchers.hpp>
+#include <tfpp/api/features/testing/round_trip.hpp>
 #include <tfpp/check.hpp>
 #include <tfpp/load_directory.hpp>
 #include <tfpp/predicates.hpp>

@@ -12,15 +12,15 @@
 ///
 /// @see https://developer.hashicorp.com/terraform/language/syntax/json
 
-#include <tfpp/api/expr/compare.hpp>
-#include <tfpp/api/expr/directives.hpp>
-#include <tfpp/api/expr/functions.hpp>
-#include <tfpp/api/expr/iteration.hpp>
-#include <tfpp/api/expr/literal.hpp>
-#include <tfpp/api/expr/native.hpp>
-#include <tfpp/api/expr/reference.hpp>
-#include <tfpp/api/expr/template.hpp>
-#include <tfpp/api/expr/typed.hpp>
+#include <tfpp/api/document/expr/compare.hpp>
+#include <tfpp/api/document/expr/directives.hpp>
+#include <tfpp/api/document/expr/functions.hpp>
+#include <tfpp/api/document/expr/iteration.hpp>
+#include <tfpp/api/document/expr/literal.hpp>
+#include <tfpp/api/document/expr/native.hpp>
+#include <tfpp/api/document/expr/reference.hpp>
+#include <tfpp/api/document/expr/template.hpp>
+#include <tfpp/api/document/expr/typed.hpp>
 #include <tfpp/blocks/action.hpp>
 #include <tfpp/blocks/block.hpp>
 #include <tfpp/blocks/changes.hpp>

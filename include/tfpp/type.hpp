@@ -3,10 +3,10 @@
 
 // Type constraints for input variables, built from `types::...` or parsed from a string.
 
-#include <tfpp/api/expr/known_type.hpp>
-#include <tfpp/api/expr/native.hpp>
-#include <tfpp/api/expr/operators.hpp>
-#include <tfpp/api/expr/value_view.hpp>
+#include <tfpp/api/document/expr/known_type.hpp>
+#include <tfpp/api/document/expr/native.hpp>
+#include <tfpp/api/document/expr/operators.hpp>
+#include <tfpp/api/document/expr/value_view.hpp>
 #include <tfpp/impl/base/kept_text.hpp>
 #include <tfpp/impl/language/grammar/type_keywords.hpp>
 

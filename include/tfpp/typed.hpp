@@ -12,10 +12,10 @@
 ///
 /// @see docs/typed-classes.md
 
-#include <tfpp/api/typed/argument.hpp>
-#include <tfpp/api/typed/block.hpp>
-#include <tfpp/api/typed/blocks_argument.hpp>
-#include <tfpp/api/typed/designators.hpp>
-#include <tfpp/api/typed/function.hpp>
-#include <tfpp/api/typed/reference.hpp>
+#include <tfpp/api/document/typed/argument.hpp>
+#include <tfpp/api/document/typed/block.hpp>
+#include <tfpp/api/document/typed/blocks_argument.hpp>
+#include <tfpp/api/document/typed/designators.hpp>
+#include <tfpp/api/document/typed/function.hpp>
+#include <tfpp/api/document/typed/reference.hpp>
 #include <tfpp/tfpp.hpp>

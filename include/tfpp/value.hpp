@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/expr/native.hpp>
-#include <tfpp/api/expr/operators.hpp>
-#include <tfpp/api/expr/value_view.hpp>
+#include <tfpp/api/document/expr/native.hpp>
+#include <tfpp/api/document/expr/operators.hpp>
+#include <tfpp/api/document/expr/value_view.hpp>
 #include <tfpp/fwd.hpp>
 #include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/alive.hpp>

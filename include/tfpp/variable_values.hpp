@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/meaning/edit/values_file.hpp>
+#include <tfpp/impl/features/edit/values_file.hpp>
 
 #include <initializer_list>
 #include <utility>
@@ -43,5 +43,5 @@ class VariableValues : public detail::ValuesFile<FileKind::variables> {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/meaning/edit/variable_values.ipp>
+#include <tfpp/impl/features/edit/variable_values.ipp>
 #endif

@@ -66,5 +66,5 @@ class Verification {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/files/load/verify.ipp>
+#include <tfpp/impl/compare/verify.ipp>
 #endif

@@ -31,7 +31,7 @@ ALL_DEFINITIONS = "tfpp/src.hpp"
 WITH_PREDICATES = {"tfpp/plan.hpp", "tfpp/refactor.hpp", "tfpp/project.hpp", "tfpp/terraform.hpp"}
 WITHOUT_TESTING = {"tfpp/plan", "tfpp/refactor", "tfpp/project", "tfpp/terraform"}
 # This takes effect only in a file that has included the higher layer already.
-LATE_INCLUDE = ("tfpp/structs.hpp", "tfpp/impl/files/load/open_data.hpp")
+LATE_INCLUDE = ("tfpp/structs.hpp", "tfpp/impl/load/data/open_data.hpp")
 MOST_RAW_FILES = 35
 RAW_ACCESS = re.compile(
     r"\b(?:(?:read|write)_(?:node\w*|static_node|head)|after_(?:item|value)|value_of_argument|type_of_block|text_bytes"

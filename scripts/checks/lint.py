@@ -81,7 +81,7 @@ def tidy_commands(files: list[Path], scratch: Path) -> list[Command]:
             units.insert(0, scratch / f"{name}.cpp")
             units[0].write_text("".join(f'#include "{file.resolve()}"  // NOLINT\n' for file in group))
     program = next((name for name in (f"clang-tidy-{n}" for n in range(22, 31)) if shutil.which(name)), "clang-tidy-22")
-    # The compiler spells a path as it was included, such as `tests/unit/check/../support/x.hpp`.
+    # The compiler spells a path as it was included, such as `tests/unit/features/check/../support/x.hpp`.
     names = "|".join(re.escape("/".join(file.parts[-2:])) for file in sources)
     return [[program, "--quiet", "--config-file=.clang-tidy", f"--header-filter=(^|/)({names})$", str(unit),
              *TEST_OPTIONS * is_test(unit), "--", *CXX_FLAGS] for unit in units]

@@ -2,6 +2,13 @@
 // Reads, compares and prints documents.
 #include <tfpp/impl/base/separate.hpp>
 // The definitions:
+#include <tfpp/impl/compare/body_parts.ipp>
+#include <tfpp/impl/compare/change.ipp>
+#include <tfpp/impl/compare/change_listener.ipp>
+#include <tfpp/impl/compare/compare.ipp>
+#include <tfpp/impl/compare/diff.ipp>
+#include <tfpp/impl/compare/difference_recorder.ipp>
+#include <tfpp/impl/compare/secret_changes.ipp>
 #include <tfpp/impl/document/view/access.ipp>
 #include <tfpp/impl/document/view/block_address.ipp>
 #include <tfpp/impl/document/view/block_finder.ipp>
@@ -19,10 +26,3 @@
 #include <tfpp/impl/language/credentials/excerpt_screen.ipp>
 #include <tfpp/impl/language/diagnostic/diagnostic.ipp>
 #include <tfpp/impl/language/diagnostic/rules.ipp>
-#include <tfpp/impl/meaning/compare/body_parts.ipp>
-#include <tfpp/impl/meaning/compare/change.ipp>
-#include <tfpp/impl/meaning/compare/change_listener.ipp>
-#include <tfpp/impl/meaning/compare/compare.ipp>
-#include <tfpp/impl/meaning/compare/diff.ipp>
-#include <tfpp/impl/meaning/compare/difference_recorder.ipp>
-#include <tfpp/impl/meaning/compare/secret_changes.ipp>

@@ -16,6 +16,6 @@
 #include <tfpp/impl/document/expr/type.ipp>
 #include <tfpp/impl/document/expr/visit.ipp>
 #include <tfpp/impl/document/write/save.ipp>
+#include <tfpp/impl/features/edit/variable_values.ipp>
 #include <tfpp/impl/language/grammar/write_options.ipp>
 #include <tfpp/impl/language/syntax/address/address.ipp>
-#include <tfpp/impl/meaning/edit/variable_values.ipp>

@@ -2,4 +2,4 @@
 // Renders and fills templates.
 #include <tfpp/impl/base/separate.hpp>
 // The definitions:
-#include <tfpp/impl/meaning/fill/fill.ipp>
+#include <tfpp/impl/features/templates/fill.ipp>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 // Conversion between character sets, with iconv.
 #include <tfpp/impl/base/compiler.hpp>
-#include <tfpp/impl/meaning/evaluate/linked/charsets.hpp>
-#include <tfpp/impl/meaning/evaluate/linked/linked.hpp>
+#include <tfpp/impl/evaluate/linked/linked.hpp>
+#include <tfpp/impl/features/functions/linked/charsets.hpp>
 
 #include <iconv.h>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 // The gzip format, with zlib.
 #include <tfpp/impl/base/compiler.hpp>
-#include <tfpp/impl/meaning/evaluate/linked/compression.hpp>
-#include <tfpp/impl/meaning/evaluate/linked/linked.hpp>
+#include <tfpp/impl/evaluate/linked/linked.hpp>
+#include <tfpp/impl/features/functions/linked/compression.hpp>
 
 #include <array>
 #include <cstddef>

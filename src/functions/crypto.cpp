@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 // Hashes and RSA, with OpenSSL's libcrypto.
 #include <tfpp/impl/base/compiler.hpp>
-#include <tfpp/impl/meaning/evaluate/linked/crypto.hpp>
-#include <tfpp/impl/meaning/evaluate/linked/linked.hpp>
+#include <tfpp/impl/evaluate/linked/linked.hpp>
+#include <tfpp/impl/features/functions/linked/crypto.hpp>
 
 #include <openssl/core_names.h>
 #include <openssl/err.h>

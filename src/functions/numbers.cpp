@@ -2,8 +2,8 @@
 // Implements BigNumbers with Boost.Multiprecision. Its integers do the arithmetic, because its
 // floating-point types fix their precision at compile time.
 #include <tfpp/impl/base/compiler.hpp>
-#include <tfpp/impl/meaning/evaluate/linked/big_numbers.hpp>
-#include <tfpp/impl/meaning/evaluate/linked/linked.hpp>
+#include <tfpp/impl/evaluate/linked/big_numbers.hpp>
+#include <tfpp/impl/evaluate/linked/linked.hpp>
 
 // Otherwise Boost 1.81 defines std::numeric_limits<__float128>, which libstdc++ has too.
 #define BOOST_CSTDFLOAT_NO_LIBQUADMATH_SUPPORT

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 // Regular expressions, from RE2.
 #include <tfpp/impl/base/compiler.hpp>
-#include <tfpp/impl/meaning/evaluate/linked/linked.hpp>
-#include <tfpp/impl/meaning/evaluate/linked/pattern_translator.hpp>
-#include <tfpp/impl/meaning/evaluate/linked/patterns.hpp>
+#include <tfpp/impl/evaluate/linked/linked.hpp>
+#include <tfpp/impl/features/functions/linked/pattern_translator.hpp>
+#include <tfpp/impl/features/functions/linked/patterns.hpp>
 
 #include <re2/re2.h>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 // The properties of characters, from utf8proc.
 #include <tfpp/impl/base/compiler.hpp>
-#include <tfpp/impl/meaning/evaluate/linked/linked.hpp>
-#include <tfpp/impl/meaning/evaluate/linked/unicode.hpp>
+#include <tfpp/impl/evaluate/linked/linked.hpp>
+#include <tfpp/impl/features/functions/linked/unicode.hpp>
 
 #include <utf8proc.h>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 // The syntax of YAML, with libyaml.
 #include <tfpp/impl/base/compiler.hpp>
-#include <tfpp/impl/meaning/evaluate/linked/linked.hpp>
-#include <tfpp/impl/meaning/evaluate/linked/yaml.hpp>
+#include <tfpp/impl/evaluate/linked/linked.hpp>
+#include <tfpp/impl/evaluate/linked/yaml.hpp>
 
 #include <yaml.h>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "code.hpp"
-#include <tfpp/api/schema/item.hpp>
+#include <tfpp/api/load/schema/item.hpp>
 
 #include <map>
 #include <string>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/error.hpp>
-#include <tfpp/impl/files/convert/cpp_names.hpp>
+#include <tfpp/impl/tools/convert/cpp_names.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -26,7 +26,7 @@ std::string default_name_of(const std::string& module) {
 }
 
 Package root_of(const Options& options) {
-  if (options.is_built_in) return {"tfpp/api/built_in", "tfpp::built_in"};
+  if (options.is_built_in) return {"tfpp/api/document/built_in", "tfpp::built_in"};
   std::string name = options.name;
   if (name.empty())
     name = options.module.empty() ? "providers"

@@ -42,7 +42,8 @@ struct Options {
   std::string depfile{};
   /// The program that installs providers and modules.
   std::string program = default_program();
-  /// Whether to generate tfpp's own include/tfpp/api/built_in, with the backends from `schemas`.
+  /// Whether to generate tfpp's own include/tfpp/api/document/built_in, with the backends from
+  /// `schemas`.
   bool is_built_in = false;
   /// Called before each class is generated, with its address and the number of classes.
   std::function<void(std::string_view, std::size_t)> on_progress{};

@@ -11,9 +11,9 @@
 #include <tfpp/write_hcl.hpp>
 
 #ifndef _WIN32
-#include <tfpp/api/terraform/working_directory.hpp>
-#include <tfpp/impl/project/terraform/environment.hpp>
-#include <tfpp/impl/project/terraform/text_output.hpp>
+#include <tfpp/api/tools/terraform/working_directory.hpp>
+#include <tfpp/impl/tools/terraform/environment.hpp>
+#include <tfpp/impl/tools/terraform/text_output.hpp>
 #endif
 
 #include <boost/json/parse.hpp>

@@ -3,7 +3,7 @@
 
 #include "generate.hpp"
 #include <tfpp/impl/base/filesystem_path.hpp>
-#include <tfpp/impl/check/module_interface.hpp>
+#include <tfpp/impl/features/check/module_interface.hpp>
 #include <tfpp/schema.hpp>
 
 #include <string>

@@ -2,6 +2,6 @@
 // Finds moves, and saves projects.
 #include <tfpp/impl/base/separate.hpp>
 // The definitions:
-#include <tfpp/impl/project/refactor/comparison.ipp>
-#include <tfpp/impl/project/refactor/suggestions.ipp>
-#include <tfpp/impl/project/save/project.ipp>
+#include <tfpp/impl/tools/moves/comparison.ipp>
+#include <tfpp/impl/tools/moves/suggestions.ipp>
+#include <tfpp/impl/tools/projects/save/project.ipp>

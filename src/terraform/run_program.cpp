@@ -9,20 +9,20 @@
 
 #include "interrupter.hpp"
 #include "status_keeper.hpp"
-#include <tfpp/api/terraform/error.hpp>
+#include <tfpp/api/tools/terraform/error.hpp>
 #include <tfpp/impl/base/inline.hpp>
-#include <tfpp/impl/project/terraform/program_run.hpp>
+#include <tfpp/impl/tools/terraform/program_run.hpp>
 
 // Only programs that run Terraform compile this file, so it also holds the definitions that call
 // it.
 #ifdef TFPP_SEPARATE_COMPILATION
 #undef TFPP_INLINE
 #define TFPP_INLINE TFPP_WEAK
-#include <tfpp/impl/project/predicates/terraform.ipp>
-#include <tfpp/impl/project/terraform/built_block_locator.ipp>
-#include <tfpp/impl/project/terraform/program.ipp>
-#include <tfpp/impl/project/terraform/project.ipp>
-#include <tfpp/impl/project/terraform/working_directory.ipp>
+#include <tfpp/impl/tools/predicates/terraform.ipp>
+#include <tfpp/impl/tools/terraform/built_block_locator.ipp>
+#include <tfpp/impl/tools/terraform/program.ipp>
+#include <tfpp/impl/tools/terraform/project.ipp>
+#include <tfpp/impl/tools/terraform/working_directory.ipp>
 #endif
 
 #include <boost/asio/buffer.hpp>

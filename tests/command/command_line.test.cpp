@@ -368,7 +368,7 @@ BOOST_AUTO_TEST_CASE(check_promotes_rules_to_errors) {
   BOOST_TEST(tfpp({"check", "--lint", "--error", "unused-variable", folder.path()}).status == 1);
 }
 
-constexpr const char* shapes = TFPP_TESTS "/unit/files/schema/shapes.json";
+constexpr const char* shapes = TFPP_TESTS "/unit/features/schemas/shapes.json";
 constexpr const char* misspelled =
     R"({"resource": {"shapes_server": {"a": {"name": "a", "sise": 1}}}})";
 

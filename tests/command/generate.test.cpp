@@ -18,7 +18,8 @@ namespace fs = std::filesystem;
 using namespace tfpp_test;
 
 const std::string repository = TFPP_TESTS "/../";
-const std::string shapes_option = "--schemas=" + repository + "tests/unit/files/schema/shapes.json";
+const std::string shapes_option =
+    "--schemas=" + repository + "tests/unit/features/schemas/shapes.json";
 const std::string odd_option =
     "--schemas=" + repository + "tests/unit/document/typed/collisions.json";
 const std::string network_path = repository + "tests/unit/document/typed/network";
@@ -56,8 +57,8 @@ BOOST_AUTO_TEST_CASE(two_runs_give_the_same_bytes) {
 
 BOOST_AUTO_TEST_CASE(the_built_in_classes_are_up_to_date) {
   gen({"--built-in", "--schemas=" + repository + "scripts/generate/backends.json"});
-  BOOST_TEST((files_in(folder.path() / "tfpp/api/built_in") ==
-              files_in(repository + "include/tfpp/api/built_in")),
+  BOOST_TEST((files_in(folder.path() / "tfpp/api/document/built_in") ==
+              files_in(repository + "include/tfpp/api/document/built_in")),
              "run: tfpp gen --built-in --schemas scripts/generate/backends.json -o include");
 }
 
@@ -115,7 +116,7 @@ BOOST_AUTO_TEST_CASE(asks_terraform_for_a_provider) {
   const FakeProgram program(R"(case $1 in
     init) grep -q '~> 2.1' main.tf.json && echo '{"@level":"info","@message":"done","type":"log"}' ;;
     providers) cat ')" + repository +
-                            R"(tests/unit/files/schema/shapes.json' ;;
+                            R"(tests/unit/features/schemas/shapes.json' ;;
     version) echo '{"terraform_version":"1.11.4"}' ;;
   esac)");
   BOOST_TEST(says(gen({"--provider=hashicorp/shapes", "--version=~> 2.1",

@@ -92,7 +92,7 @@ BOOST_AUTO_TEST_CASE(a_called_module_is_checked_with_its_own_schemas) {
                           {"m/main.tf", "resource \"shapes_server\" \"a\" {}\n"},
                           {"m/output.tf", ephemeral_output}});
   const ProcessResult result = box.run("tfpp schema pack -o m/.tfpp-schemas '" TFPP_TESTS
-                                       "/unit/files/schema/shapes.json' && tfpp check -r .");
+                                       "/unit/features/schemas/shapes.json' && tfpp check -r .");
   BOOST_TEST(has(result.out, "Missing required argument"));
   BOOST_TEST(has(result.out, "\n1 error, "), result.out);
 }

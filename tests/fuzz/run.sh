@@ -26,7 +26,7 @@ fuzz syntax 400 "$here/corpus" "$@" &
 syntax=$!
 fuzz load 1200 "$here/../terraform/cases" "$@" &
 load=$!
-fuzz schema 1200 "$here/../unit/files/schema" "$@" &
+fuzz schema 1200 "$here/../unit/features/schemas" "$@" &
 schema=$!
 fuzz native 600 "$here/../terraform/native/module" "$@" &
 native=$!

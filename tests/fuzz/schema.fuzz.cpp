@@ -2,7 +2,7 @@
 // Neither schema reader may throw or crash on any input, and all schemas that they accept must be
 // safe to use. An input is a JSON document, optionally followed by a zero byte and edits to its
 // packed form.
-#include <tfpp/impl/files/schema/packed.hpp>
+#include <tfpp/impl/features/schemas/packed.hpp>
 #include <tfpp/schema.hpp>
 #include <tfpp/schema_diff.hpp>
 

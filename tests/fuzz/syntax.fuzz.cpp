@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 // The parser must not crash on any input. Printing and reparsing valid input must be stable.
-#include <tfpp/api/expr/native.hpp>
+#include <tfpp/api/document/expr/native.hpp>
 
 #include <cstddef>
 #include <cstdint>

@@ -7,7 +7,7 @@
 #include "support/hostile_text.hpp"
 #include "support/terraform.hpp"
 #include "support/written.hpp"
-#include <tfpp/api/plan/aws_iam.hpp>
+#include <tfpp/api/tools/plans/aws_iam.hpp>
 
 #include <boost/test/unit_test.hpp>
 

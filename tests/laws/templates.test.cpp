@@ -5,9 +5,9 @@
 #include "support/sample.hpp"
 #include "support/terraform.hpp"
 #include "support/without_settings.hpp"
-#include "unit/meaning/fill/rendering.hpp"
+#include "unit/features/templates/rendering.hpp"
 #include <tfpp/access.hpp>
-#include <tfpp/api/terraform/program.hpp>
+#include <tfpp/api/tools/terraform/program.hpp>
 #include <tfpp/scope.hpp>
 #include <tfpp/write_hcl.hpp>
 

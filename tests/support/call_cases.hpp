@@ -2,8 +2,8 @@
 #pragma once
 
 #include "evaluated.hpp"
-#include <tfpp/api/expr/native.hpp>
-#include <tfpp/impl/meaning/evaluate/provider_functions.hpp>
+#include <tfpp/api/document/expr/native.hpp>
+#include <tfpp/impl/features/functions/evaluator/provider_functions.hpp>
 
 #include <boost/test/unit_test.hpp>
 

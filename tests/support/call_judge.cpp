@@ -4,11 +4,11 @@
 #include "console_text.hpp"
 #include "process.hpp"
 #include "terraform.hpp"
-#include <tfpp/api/expr/native.hpp>
-#include <tfpp/api/grammar/feature_versions.hpp>
+#include <tfpp/api/document/expr/native.hpp>
+#include <tfpp/api/language/grammar/feature_versions.hpp>
 #include <tfpp/evaluate.hpp>
-#include <tfpp/impl/check/module/folders.hpp>
-#include <tfpp/impl/check/module/scope.hpp>
+#include <tfpp/impl/features/check/module/folders.hpp>
+#include <tfpp/impl/features/check/module/scope.hpp>
 #include <tfpp/load_directory.hpp>
 
 #include <boost/test/unit_test.hpp>

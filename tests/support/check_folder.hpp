@@ -3,7 +3,7 @@
 
 #include "scratch_directory.hpp"
 #include "terraform.hpp"
-#include <tfpp/api/check/options.hpp>
+#include <tfpp/api/features/check/options.hpp>
 #include <tfpp/diagnostic.hpp>
 
 #include <string>

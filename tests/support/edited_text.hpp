@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/files/json/scanner.hpp>
+#include <tfpp/impl/load/json/scanner.hpp>
 #include <tfpp/load.hpp>
 
 #include <cstddef>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "evaluated.hpp"
 
-#include <tfpp/api/expr/native.hpp>
+#include <tfpp/api/document/expr/native.hpp>
 
 namespace tfpp_test {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "preconditions.hpp"
-#include <tfpp/impl/meaning/evaluate/linked/linked.hpp>
+#include <tfpp/impl/evaluate/linked/linked.hpp>
 
 #include <utility>
 

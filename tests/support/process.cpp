@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "process.hpp"
 
-#include <tfpp/api/terraform/program.hpp>
-#include <tfpp/impl/project/terraform/program_run.hpp>
+#include <tfpp/api/tools/terraform/program.hpp>
+#include <tfpp/impl/tools/terraform/program_run.hpp>
 
 #include <unistd.h>
 

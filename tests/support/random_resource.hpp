@@ -4,7 +4,7 @@
 
 #include "hostile_text.hpp"
 #include "json_tree.hpp"
-#include <tfpp/impl/files/schema/module_schemas.hpp>
+#include <tfpp/impl/load/schema/module_schemas.hpp>
 #include <tfpp/schema.hpp>
 
 #include <algorithm>

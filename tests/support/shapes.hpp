@@ -10,7 +10,7 @@
 
 namespace tfpp_test {
 
-inline constexpr const char* shapes_path = TFPP_TESTS "/unit/files/schema/shapes.json";
+inline constexpr const char* shapes_path = TFPP_TESTS "/unit/features/schemas/shapes.json";
 
 inline const tfpp::Schemas& shapes() {
   static const tfpp::Schemas schemas = *tfpp::load_schemas(shapes_path);

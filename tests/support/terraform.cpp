@@ -5,8 +5,8 @@
 #include "process.hpp"
 #include "terraform/known_differences.hpp"
 #include "without_settings.hpp"
-#include <tfpp/api/terraform/program.hpp>
-#include <tfpp/impl/project/terraform/json_output.hpp>
+#include <tfpp/api/tools/terraform/program.hpp>
+#include <tfpp/impl/tools/terraform/json_output.hpp>
 #include <tfpp/write_options.hpp>
 
 #include <boost/json/value_to.hpp>

@@ -3,7 +3,7 @@
 
 #include "preconditions.hpp"
 #include "scratch_directory.hpp"
-#include <tfpp/api/grammar/types.hpp>
+#include <tfpp/api/language/grammar/types.hpp>
 
 #include <boost/json/value.hpp>
 #include <boost/test/tree/decorator.hpp>

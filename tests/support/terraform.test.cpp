@@ -4,7 +4,7 @@
 
 #include "process.hpp"
 #include "without_settings.hpp"
-#include <tfpp/api/terraform/program.hpp>
+#include <tfpp/api/tools/terraform/program.hpp>
 
 #include <boost/json/value_to.hpp>
 #include <boost/test/unit_test.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/terraform/options.hpp>
+#include <tfpp/api/tools/terraform/options.hpp>
 
 namespace tfpp_test {
 

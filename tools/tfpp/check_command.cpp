@@ -5,8 +5,8 @@
 #include "module_tree.hpp"
 #include "sarif.hpp"
 #include <tfpp/check.hpp>
-#include <tfpp/impl/check/load_errors.hpp>
-#include <tfpp/impl/check/rule_selection.hpp>
+#include <tfpp/impl/features/check/load_errors.hpp>
+#include <tfpp/impl/features/check/rule_selection.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <algorithm>

@@ -8,7 +8,7 @@
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/base/text/lines.hpp>
 #include <tfpp/impl/document/model/headings.hpp>
-#include <tfpp/impl/files/load/directory_loader.hpp>
+#include <tfpp/impl/features/directories/directory_loader.hpp>
 #include <tfpp/load_directory.hpp>
 
 #include <algorithm>

@@ -8,10 +8,10 @@
 #include "needed_files.hpp"
 #include <tfpp/access.hpp>
 #include <tfpp/impl/base/system.hpp>
-#include <tfpp/impl/check/module/folders.hpp>
+#include <tfpp/impl/features/check/module/folders.hpp>
 #include <tfpp/impl/language/diagnostic/printed_text.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
-#include <tfpp/impl/project/folder_reader.hpp>
+#include <tfpp/impl/tools/projects/folder_reader.hpp>
 #include <tfpp/load_directory.hpp>
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 
 #include "compared_side.hpp"
 #include <tfpp/diff.hpp>
-#include <tfpp/impl/project/save/folder_secrets.hpp>
+#include <tfpp/impl/tools/projects/save/folder_secrets.hpp>
 
 #include <map>
 #include <optional>

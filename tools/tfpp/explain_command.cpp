@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "commands.hpp"
 #include <tfpp/impl/base/text/encoding.hpp>
-#include <tfpp/impl/files/places/secret_excerpts.hpp>
-#include <tfpp/impl/project/terraform/events.hpp>
+#include <tfpp/impl/compare/secrets/secret_excerpts.hpp>
+#include <tfpp/impl/tools/terraform/events.hpp>
 #include <tfpp/source_map.hpp>
 
 #include <cstddef>

@@ -4,8 +4,8 @@
 #include "commands.hpp"
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/base/system.hpp>
-#include <tfpp/impl/project/copied_files.hpp>
-#include <tfpp/impl/project/refactor/folder_entries.hpp>
+#include <tfpp/impl/tools/moves/folder_entries.hpp>
+#include <tfpp/impl/tools/projects/copied_files.hpp>
 
 #include <cerrno>
 #include <cstddef>

@@ -7,8 +7,8 @@
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/base/replacement_file.hpp>
 #include <tfpp/impl/base/utf8.hpp>
-#include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/language/hcl/text.hpp>
+#include <tfpp/impl/load/schema/module_schemas.hpp>
 #include <tfpp/save.hpp>
 
 #include <iostream>

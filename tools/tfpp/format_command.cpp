@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "commands.hpp"
 #include <tfpp/impl/base/text/line_diff.hpp>
-#include <tfpp/impl/project/save/folder_secrets.hpp>
+#include <tfpp/impl/tools/projects/save/folder_secrets.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/rewrite.hpp>
 #include <tfpp/tfpp.hpp>

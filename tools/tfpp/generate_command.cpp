@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "commands.hpp"
-#include <tfpp/impl/files/load/file_selection.hpp>
+#include <tfpp/impl/features/directories/file_selection.hpp>
 
 #include <cstddef>
 #include <iostream>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "commands.hpp"
-#include <tfpp/api/terraform/program.hpp>
+#include <tfpp/api/tools/terraform/program.hpp>
 #include <tfpp/impl/base/system.hpp>
-#include <tfpp/impl/check/module/reference_graph.hpp>
-#include <tfpp/impl/project/terraform/program_run.hpp>
+#include <tfpp/impl/features/check/module/reference_graph.hpp>
+#include <tfpp/impl/tools/terraform/program_run.hpp>
 #include <tfpp/load_directory.hpp>
 #include <tfpp/temporary_directory.hpp>
 

@@ -2,9 +2,9 @@
 #include "module_tree.hpp"
 
 #include "directories.hpp"
-#include <tfpp/impl/check/module/call_graph.hpp>
-#include <tfpp/impl/check/module/computed_sources.hpp>
-#include <tfpp/impl/check/module/folders.hpp>
+#include <tfpp/impl/features/check/module/call_graph.hpp>
+#include <tfpp/impl/features/check/module/computed_sources.hpp>
+#include <tfpp/impl/features/check/module/folders.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/load_directory.hpp>
 

@@ -4,7 +4,7 @@
 #include <tfpp/access.hpp>
 #include <tfpp/impl/document/model/argument_comments.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
-#include <tfpp/impl/meaning/edit/document_editor.hpp>
+#include <tfpp/impl/document/view/document_editor.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -2,19 +2,19 @@
 #include "needed_files.hpp"
 
 #include "files.hpp"
-#include <tfpp/api/expr/visit.hpp>
+#include <tfpp/api/document/expr/visit.hpp>
 #include <tfpp/impl/base/glob.hpp>
-#include <tfpp/impl/check/module/binding.hpp>
-#include <tfpp/impl/check/module/call_graph.hpp>
-#include <tfpp/impl/check/module/folders.hpp>
-#include <tfpp/impl/check/module/value_references.hpp>
-#include <tfpp/impl/files/places/document_places.hpp>
-#include <tfpp/impl/files/schema/module_schemas.hpp>
+#include <tfpp/impl/compare/secrets/secret_index.hpp>
+#include <tfpp/impl/features/check/module/binding.hpp>
+#include <tfpp/impl/features/check/module/call_graph.hpp>
+#include <tfpp/impl/features/check/module/folders.hpp>
+#include <tfpp/impl/features/check/module/value_references.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
-#include <tfpp/impl/meaning/secrets/secret_index.hpp>
-#include <tfpp/impl/project/refactor/folder_entries.hpp>
-#include <tfpp/impl/project/refactor/path_pattern.hpp>
+#include <tfpp/impl/load/places/document_places.hpp>
+#include <tfpp/impl/load/schema/module_schemas.hpp>
+#include <tfpp/impl/tools/moves/folder_entries.hpp>
+#include <tfpp/impl/tools/moves/path_pattern.hpp>
 
 #include <algorithm>
 #include <cstddef>

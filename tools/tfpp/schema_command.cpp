@@ -4,7 +4,7 @@
 #include "lock_files.hpp"
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
-#include <tfpp/impl/files/schema/packed.hpp>
+#include <tfpp/impl/features/schemas/packed.hpp>
 #include <tfpp/schema_diff.hpp>
 
 #include <algorithm>

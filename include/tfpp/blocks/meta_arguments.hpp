@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/expr/functions.hpp>
+#include <tfpp/api/document/expr/functions.hpp>
 #include <tfpp/body.hpp>
 #include <tfpp/impl/language/syntax/address/traversal.hpp>
 

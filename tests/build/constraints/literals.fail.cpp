@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 // A syntax error in a `_tf` literal is a compile error that gives the reason, line and column.
-#include <tfpp/api/expr/literal.hpp>
+#include <tfpp/api/document/expr/literal.hpp>
 
 using namespace tfpp;
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 // A matcher must not be taken for another one.
 #include <tfpp/access.hpp>
-#include <tfpp/api/expr/references.hpp>
-#include <tfpp/api/testing/expectation.hpp>
+#include <tfpp/api/document/expr/references.hpp>
+#include <tfpp/api/features/testing/expectation.hpp>
 #include <tfpp/tfpp.hpp>
 
 using namespace tfpp;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 // The format string of `tmpl` is checked at compile time.
-#include <tfpp/api/expr/reference.hpp>
-#include <tfpp/api/expr/template.hpp>
+#include <tfpp/api/document/expr/reference.hpp>
+#include <tfpp/api/document/expr/template.hpp>
 
 #include <string>
 

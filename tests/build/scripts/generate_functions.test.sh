@@ -4,7 +4,7 @@
 # Skipped (77) without the same Terraform version, python3 or clang-format.
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../../.." || exit
-header=include/tfpp/api/expr/functions.hpp
+header=include/tfpp/api/document/expr/functions.hpp
 table=include/tfpp/impl/language/grammar/function_table.def
 
 skip() {

@@ -6,10 +6,10 @@
 #include "support/random_expression.hpp"
 #include "support/terraform.hpp"
 #include "terraform/known_differences.hpp"
-#include <tfpp/api/expr/native.hpp>
-#include <tfpp/api/grammar/feature_versions.hpp>
+#include <tfpp/api/document/expr/native.hpp>
+#include <tfpp/api/language/grammar/feature_versions.hpp>
 #include <tfpp/grammar.hpp>
-#include <tfpp/impl/meaning/evaluate/type_words.hpp>
+#include <tfpp/impl/features/functions/evaluator/type_words.hpp>
 
 #include <boost/json/serialize.hpp>
 #include <boost/json/string.hpp>

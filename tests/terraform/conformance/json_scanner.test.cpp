@@ -5,8 +5,8 @@
 #include "support/random_json.hpp"
 #include "support/scratch_directory.hpp"
 #include "support/terraform.hpp"
-#include <tfpp/impl/files/json/scanner.hpp>
-#include <tfpp/impl/files/json/source_text.hpp>
+#include <tfpp/impl/load/json/scanner.hpp>
+#include <tfpp/impl/load/json/source_text.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -22,7 +22,7 @@ namespace mutations_tests {
 
 using namespace tfpp_test;
 
-constexpr const char* stub_path = TFPP_TESTS "/unit/files/schema/stub.json";
+constexpr const char* stub_path = TFPP_TESTS "/unit/features/schemas/stub.json";
 
 /// Splits a path into its keys.
 std::vector<std::string_view> keys_of(std::string_view path) {

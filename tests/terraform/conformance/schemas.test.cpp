@@ -8,7 +8,7 @@
 #include "support/random_resource.hpp"
 #include "support/shapes.hpp"
 #include <tfpp/diff.hpp>
-#include <tfpp/impl/files/schema/provider_source.hpp>
+#include <tfpp/impl/load/schema/provider_source.hpp>
 #include <tfpp/rewrite.hpp>
 
 #include <boost/json/parse.hpp>

@@ -2,7 +2,7 @@
 #include "support/fake_program.hpp"
 #include "support/terraform.hpp"
 #include "support/without_settings.hpp"
-#include <tfpp/api/predicates/terraform.hpp>
+#include <tfpp/api/tools/predicates/terraform.hpp>
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/project.hpp>
 #include <tfpp/tfpp.hpp>

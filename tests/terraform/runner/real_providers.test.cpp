@@ -4,7 +4,7 @@
 #include "support/scratch_directory.hpp"
 #include "support/terraform.hpp"
 #include "support/without_settings.hpp"
-#include <tfpp/api/terraform/working_directory.hpp>
+#include <tfpp/api/tools/terraform/working_directory.hpp>
 #include <tfpp/check.hpp>
 #include <tfpp/load_directory.hpp>
 #include <tfpp/plan.hpp>

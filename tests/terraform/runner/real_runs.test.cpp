@@ -4,8 +4,8 @@
 #include "support/scratch_directory.hpp"
 #include "support/terraform.hpp"
 #include "support/without_settings.hpp"
-#include <tfpp/api/predicates/terraform.hpp>
-#include <tfpp/api/terraform/working_directory.hpp>
+#include <tfpp/api/tools/predicates/terraform.hpp>
+#include <tfpp/api/tools/terraform/working_directory.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>

@@ -2,7 +2,7 @@
 #include "support/fake_program.hpp"
 #include "support/terraform.hpp"
 #include "support/without_settings.hpp"
-#include <tfpp/api/terraform/working_directory.hpp>
+#include <tfpp/api/tools/terraform/working_directory.hpp>
 #include <tfpp/backend_config.hpp>
 #include <tfpp/plan.hpp>
 #include <tfpp/schema_diff.hpp>

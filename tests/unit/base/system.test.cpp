@@ -8,7 +8,7 @@
 #include <tfpp/compare.hpp>
 #include <tfpp/convert.hpp>
 #include <tfpp/impl/base/system.hpp>
-#include <tfpp/impl/check/module/folders.hpp>
+#include <tfpp/impl/features/check/module/folders.hpp>
 #include <tfpp/load_directory.hpp>
 #include <tfpp/project.hpp>
 #include <tfpp/rewrite.hpp>

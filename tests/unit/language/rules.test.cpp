@@ -5,7 +5,7 @@
 #include "support/checked.hpp"
 #include "support/scratch_directory.hpp"
 #include "support/shapes.hpp"
-#include <tfpp/api/grammar/version_text.hpp>
+#include <tfpp/api/language/grammar/version_text.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -7,7 +7,7 @@
 #include "templates.hpp"
 #include <tfpp/impl/base/shell_word.hpp>
 #include <tfpp/impl/base/text/ascii_case.hpp>
-#include <tfpp/impl/files/convert/cpp_names.hpp>
+#include <tfpp/impl/tools/convert/cpp_names.hpp>
 #include <tfpp/version.hpp>
 
 #include <algorithm>

@@ -7,12 +7,12 @@
 #include "tree_schemas.hpp"
 #include <tfpp/impl/base/shell_word.hpp>
 #include <tfpp/impl/base/text/lines.hpp>
-#include <tfpp/impl/check/held_files.hpp>
-#include <tfpp/impl/check/module/module.hpp>
-#include <tfpp/impl/files/convert/cpp_names.hpp>
+#include <tfpp/impl/features/check/held_files.hpp>
+#include <tfpp/impl/features/check/module/module.hpp>
 #include <tfpp/impl/language/credentials/credential_names.hpp>
 #include <tfpp/impl/language/grammar/backend_settings.hpp>
-#include <tfpp/impl/project/folder_access.hpp>
+#include <tfpp/impl/tools/convert/cpp_names.hpp>
+#include <tfpp/impl/tools/projects/folder_access.hpp>
 #include <tfpp/project.hpp>
 
 #include <algorithm>

@@ -4,7 +4,7 @@
 #include "tree_folders.hpp"
 #include "tree_needs.hpp"
 #include <tfpp/check.hpp>
-#include <tfpp/impl/project/save/manifest.hpp>
+#include <tfpp/impl/tools/projects/save/manifest.hpp>
 
 #include <filesystem>
 #include <set>

@@ -2,11 +2,11 @@
 #include "git.hpp"
 
 #include "../outcome.hpp"
-#include <tfpp/api/terraform/program.hpp>
+#include <tfpp/api/tools/terraform/program.hpp>
 #include <tfpp/impl/base/filesystem_path.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/base/text/lines.hpp>
-#include <tfpp/impl/project/refactor/folder_entries.hpp>
+#include <tfpp/impl/tools/moves/folder_entries.hpp>
 #include <tfpp/temporary_directory.hpp>
 
 #include <algorithm>

@@ -5,9 +5,9 @@
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/base/text/ascii_case.hpp>
 #include <tfpp/impl/base/utf8.hpp>
-#include <tfpp/impl/project/folder_access.hpp>
-#include <tfpp/impl/project/folder_content.hpp>
-#include <tfpp/impl/project/save/manifest.hpp>
+#include <tfpp/impl/tools/projects/folder_access.hpp>
+#include <tfpp/impl/tools/projects/folder_content.hpp>
+#include <tfpp/impl/tools/projects/save/manifest.hpp>
 
 #include <algorithm>
 #include <filesystem>

@@ -3,7 +3,7 @@
 
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/language/credentials/secret_text.hpp>
-#include <tfpp/impl/project/copied_files.hpp>
+#include <tfpp/impl/tools/projects/copied_files.hpp>
 
 #include <cstddef>
 #include <string_view>

@@ -5,9 +5,9 @@
 #include "../outcome.hpp"
 #include "../terminal.hpp"
 #include <tfpp/convert.hpp>
-#include <tfpp/impl/check/held_files.hpp>
 #include <tfpp/impl/document/write/list_blocks.hpp>
-#include <tfpp/impl/files/convert/cpp_names.hpp>
+#include <tfpp/impl/features/check/held_files.hpp>
+#include <tfpp/impl/tools/convert/cpp_names.hpp>
 
 #include <algorithm>
 #include <cstddef>

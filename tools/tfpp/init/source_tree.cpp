@@ -6,8 +6,8 @@
 #include "secret_files.hpp"
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/language/grammar/backend_settings.hpp>
-#include <tfpp/impl/project/copied_files.hpp>
-#include <tfpp/impl/project/paths.hpp>
+#include <tfpp/impl/tools/projects/copied_files.hpp>
+#include <tfpp/impl/tools/projects/paths.hpp>
 
 #include <algorithm>
 #include <cerrno>

@@ -7,9 +7,9 @@
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/shell_word.hpp>
 #include <tfpp/impl/base/text/lines.hpp>
-#include <tfpp/impl/check/held_files.hpp>
+#include <tfpp/impl/features/check/held_files.hpp>
 #include <tfpp/impl/language/grammar/backend_settings.hpp>
-#include <tfpp/impl/project/folder_content.hpp>
+#include <tfpp/impl/tools/projects/folder_content.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -4,12 +4,12 @@
 #include "../files.hpp"
 #include "../outcome.hpp"
 #include "source_files.hpp"
-#include <tfpp/api/terraform/program.hpp>
-#include <tfpp/impl/check/built_lint.hpp>
-#include <tfpp/impl/files/schema/module_schemas.hpp>
+#include <tfpp/api/tools/terraform/program.hpp>
+#include <tfpp/impl/features/check/built_lint.hpp>
 #include <tfpp/impl/language/syntax/version_matching.hpp>
-#include <tfpp/impl/project/hand_written.hpp>
-#include <tfpp/impl/project/states/shared_states.hpp>
+#include <tfpp/impl/load/schema/module_schemas.hpp>
+#include <tfpp/impl/tools/projects/hand_written.hpp>
+#include <tfpp/impl/tools/projects/states/shared_states.hpp>
 #include <tfpp/project.hpp>
 
 #include <algorithm>

@@ -9,12 +9,12 @@
 #include "git.hpp"
 #include <tfpp/impl/base/shell_word.hpp>
 #include <tfpp/impl/base/text/lines.hpp>
-#include <tfpp/impl/check/held_files.hpp>
-#include <tfpp/impl/check/module/call_graph.hpp>
+#include <tfpp/impl/features/check/held_files.hpp>
+#include <tfpp/impl/features/check/module/call_graph.hpp>
 #include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
-#include <tfpp/impl/project/folder_reader.hpp>
-#include <tfpp/impl/project/paths.hpp>
+#include <tfpp/impl/tools/projects/folder_reader.hpp>
+#include <tfpp/impl/tools/projects/paths.hpp>
 #include <tfpp/load.hpp>
 
 #include <algorithm>

@@ -6,9 +6,9 @@
 #include "../terminal.hpp"
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/shell_word.hpp>
-#include <tfpp/impl/check/held_files.hpp>
+#include <tfpp/impl/features/check/held_files.hpp>
 #include <tfpp/impl/language/grammar/backend_settings.hpp>
-#include <tfpp/impl/project/paths.hpp>
+#include <tfpp/impl/tools/projects/paths.hpp>
 
 #include <filesystem>
 #include <iostream>

@@ -4,8 +4,8 @@
 #include "../lock_files.hpp"
 #include "generate/inputs.hpp"
 #include <tfpp/blocks/terraform.hpp>
-#include <tfpp/impl/files/schema/module_schemas.hpp>
-#include <tfpp/impl/project/paths.hpp>
+#include <tfpp/impl/load/schema/module_schemas.hpp>
+#include <tfpp/impl/tools/projects/paths.hpp>
 #include <tfpp/implied_providers.hpp>
 
 #include <algorithm>

@@ -61,5 +61,5 @@ Stream& operator<<(Stream& stream, const Change& change) {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/meaning/compare/change.ipp>
+#include <tfpp/impl/compare/change.ipp>
 #endif

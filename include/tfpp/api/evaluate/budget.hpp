@@ -61,5 +61,5 @@ constexpr std::size_t of_text(std::string_view text) noexcept {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/meaning/evaluate/budget.ipp>
+#include <tfpp/impl/evaluate/budget.ipp>
 #endif

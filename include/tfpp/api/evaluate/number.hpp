@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/access.hpp>
-#include <tfpp/impl/meaning/evaluate/small_number.hpp>
+#include <tfpp/impl/evaluate/small_number.hpp>
 
 #include <compare>
 #include <cstdint>
@@ -155,5 +155,5 @@ class EvaluatedNumber {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/meaning/evaluate/number.ipp>
+#include <tfpp/impl/evaluate/number.ipp>
 #endif

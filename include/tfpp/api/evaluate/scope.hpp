@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/diagnostic/finding.hpp>
 #include <tfpp/api/evaluate/budget.hpp>
-#include <tfpp/impl/meaning/evaluate/hooks.hpp>
+#include <tfpp/api/language/diagnostic/finding.hpp>
+#include <tfpp/impl/evaluate/hooks.hpp>
 
 #include <cstddef>
 #include <optional>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/type_kind.hpp>
+#include <tfpp/api/language/grammar/type_kind.hpp>
 #include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/empty.hpp>
 
@@ -162,5 +162,5 @@ bool operator==(const EvaluatedType& a, const EvaluatedType& b) noexcept;
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/meaning/evaluate/type.ipp>
+#include <tfpp/impl/evaluate/type.ipp>
 #endif

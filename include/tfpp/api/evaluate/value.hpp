@@ -5,7 +5,7 @@
 #include <tfpp/api/evaluate/type.hpp>
 #include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/compiler.hpp>
-#include <tfpp/impl/meaning/evaluate/marks.hpp>
+#include <tfpp/impl/evaluate/marks.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -335,5 +335,5 @@ inline bool EvaluatedValue::is_wholly_known() const noexcept {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/meaning/evaluate/value.ipp>
+#include <tfpp/impl/evaluate/value.ipp>
 #endif

@@ -65,5 +65,5 @@ inline std::size_t count_in(const ValueReader& object, std::string_view name) {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/files/load/json_value.ipp>
+#include <tfpp/impl/load/json_value.ipp>
 #endif

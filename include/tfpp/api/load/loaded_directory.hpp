@@ -3,7 +3,7 @@
 
 // The result types of `load_directory`. Include <tfpp/load_directory.hpp> to use them.
 
-#include <tfpp/api/diagnostic/load_result.hpp>
+#include <tfpp/api/language/diagnostic/load_result.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/document.hpp>
 

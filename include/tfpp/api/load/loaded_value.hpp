@@ -150,10 +150,10 @@ template <detail::Range Paths>
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/files/load/loaded_value.ipp>
+#include <tfpp/impl/load/data/loaded_value.ipp>
 #endif
 
 #define TFPP_HAS_LOADED_VALUE
 #ifdef TFPP_HAS_STRUCTS
-#include <tfpp/impl/files/load/open_data.hpp>
+#include <tfpp/impl/load/data/open_data.hpp>
 #endif

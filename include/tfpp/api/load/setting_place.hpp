@@ -52,5 +52,5 @@ void build_from(const SettingPlace& place, const F& add) {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/files/load/setting_place.ipp>
+#include <tfpp/impl/load/data/setting_place.ipp>
 #endif

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 // Prints a value that needs `tfpp::functions`. It is computed before `main`, or after
 // the plugins that the arguments name have been loaded, and unloaded in the same order.
-#include <tfpp/api/expr/native.hpp>
+#include <tfpp/api/document/expr/native.hpp>
 #include <tfpp/evaluate.hpp>
 
 #include <dlfcn.h>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/hostile_text.hpp"
-#include <tfpp/api/text/number.hpp>
+#include <tfpp/api/base/text/number.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/written.hpp"
-#include <tfpp/api/expr/template.hpp>
+#include <tfpp/api/document/expr/template.hpp>
 #include <tfpp/blocks/lifecycle.hpp>
 #include <tfpp/blocks/resource.hpp>
 

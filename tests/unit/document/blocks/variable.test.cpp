@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/written.hpp"
-#include <tfpp/api/expr/functions.hpp>
-#include <tfpp/api/expr/template.hpp>
+#include <tfpp/api/document/expr/functions.hpp>
+#include <tfpp/api/document/expr/template.hpp>
 #include <tfpp/blocks/variable.hpp>
 
 #include <boost/test/unit_test.hpp>

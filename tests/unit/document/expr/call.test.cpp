@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/api/expr/call.hpp>
-#include <tfpp/api/expr/functions.hpp>
-#include <tfpp/api/expr/operators.hpp>
-#include <tfpp/api/expr/reference.hpp>
-#include <tfpp/api/expr/template.hpp>
+#include <tfpp/api/document/expr/call.hpp>
+#include <tfpp/api/document/expr/functions.hpp>
+#include <tfpp/api/document/expr/operators.hpp>
+#include <tfpp/api/document/expr/reference.hpp>
+#include <tfpp/api/document/expr/template.hpp>
 #include <tfpp/value.hpp>
 
 #include <boost/test/unit_test.hpp>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/api/expr/compare.hpp>
-#include <tfpp/api/expr/expr.hpp>
-#include <tfpp/api/expr/native.hpp>
-#include <tfpp/api/expr/operators.hpp>
-#include <tfpp/api/expr/template.hpp>
+#include <tfpp/api/document/expr/compare.hpp>
+#include <tfpp/api/document/expr/expr.hpp>
+#include <tfpp/api/document/expr/native.hpp>
+#include <tfpp/api/document/expr/operators.hpp>
+#include <tfpp/api/document/expr/template.hpp>
 
 #include <boost/test/unit_test.hpp>
 

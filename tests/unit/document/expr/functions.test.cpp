@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/process.hpp"
 #include "support/terraform.hpp"
-#include <tfpp/api/expr/functions.hpp>
-#include <tfpp/api/expr/reference.hpp>
+#include <tfpp/api/document/expr/functions.hpp>
+#include <tfpp/api/document/expr/reference.hpp>
 #include <tfpp/value.hpp>
 
 #include <boost/json/parse.hpp>

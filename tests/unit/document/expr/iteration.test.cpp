@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/api/expr/directives.hpp>
-#include <tfpp/api/expr/iteration.hpp>
-#include <tfpp/api/expr/native.hpp>
-#include <tfpp/api/expr/reference.hpp>
+#include <tfpp/api/document/expr/directives.hpp>
+#include <tfpp/api/document/expr/iteration.hpp>
+#include <tfpp/api/document/expr/native.hpp>
+#include <tfpp/api/document/expr/reference.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/api/expr/compare.hpp>
-#include <tfpp/api/expr/literal.hpp>
-#include <tfpp/api/expr/operators.hpp>
+#include <tfpp/api/document/expr/compare.hpp>
+#include <tfpp/api/document/expr/literal.hpp>
+#include <tfpp/api/document/expr/operators.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/api/expr/operators.hpp>
-#include <tfpp/api/expr/reference.hpp>
-#include <tfpp/api/expr/template.hpp>
+#include <tfpp/api/document/expr/operators.hpp>
+#include <tfpp/api/document/expr/reference.hpp>
+#include <tfpp/api/document/expr/template.hpp>
 #include <tfpp/impl/document/expr/native_printer.hpp>
 #include <tfpp/value.hpp>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/api/expr/reference.hpp>
+#include <tfpp/api/document/expr/reference.hpp>
 
 #include <boost/test/unit_test.hpp>
 

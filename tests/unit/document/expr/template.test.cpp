@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/api/expr/call.hpp>
-#include <tfpp/api/expr/native.hpp>
-#include <tfpp/api/expr/template.hpp>
+#include <tfpp/api/document/expr/call.hpp>
+#include <tfpp/api/document/expr/native.hpp>
+#include <tfpp/api/document/expr/template.hpp>
 #include <tfpp/value.hpp>
 
 #include <boost/test/unit_test.hpp>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/api/expr/native.hpp>
-#include <tfpp/api/expr/value_view.hpp>
+#include <tfpp/api/document/expr/native.hpp>
+#include <tfpp/api/document/expr/value_view.hpp>
 
 #include <boost/test/unit_test.hpp>
 

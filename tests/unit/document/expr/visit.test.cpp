@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/api/expr/visit.hpp>
+#include <tfpp/api/document/expr/visit.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/written.hpp"
-#include <tfpp/api/expr/reference.hpp>
+#include <tfpp/api/document/expr/reference.hpp>
 #include <tfpp/blocks/block.hpp>
 #include <tfpp/compare.hpp>
 #include <tfpp/impl/document/model/body_store.hpp>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/api/model/name.hpp>
+#include <tfpp/api/document/model/name.hpp>
 
 #include <boost/test/unit_test.hpp>
 

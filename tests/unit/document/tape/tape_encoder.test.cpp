@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/api/expr/native.hpp>
+#include <tfpp/api/document/expr/native.hpp>
 #include <tfpp/impl/document/expr/native_printer.hpp>
 #include <tfpp/impl/document/tape/tape_encoder.hpp>
 

@@ -5,7 +5,7 @@ import re
 from dataclasses import dataclass
 from pathlib import Path
 
-NAMES = (Path(__file__).resolve().parents[4] / "include/tfpp/impl/files/convert/cpp_names.hpp").read_text()
+NAMES = (Path(__file__).resolve().parents[4] / "include/tfpp/impl/tools/convert/cpp_names.hpp").read_text()
 RESERVED = set(re.findall(r"\w+", " ".join(re.findall(r"^inline constexpr [^=]*=([^;]*);", NAMES, re.M))))
 META = {"count", "for_each", "provider", "depends_on", "lifecycle"}
 

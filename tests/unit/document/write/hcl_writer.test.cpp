@@ -98,7 +98,7 @@ BOOST_AUTO_TEST_CASE(sorts_on_request) {
 BOOST_AUTO_TEST_CASE(the_schema_decides_what_json_left_open) {
   const Document doc =
       *load(R"({"resource": {"stub_thing": {"a": {"single": {}, "nest": {"a": 1}}}}})");
-  const Schemas schemas = *load_schemas(TFPP_TESTS "/unit/files/schema/stub.json");
+  const Schemas schemas = *load_schemas(TFPP_TESTS "/unit/features/schemas/stub.json");
   const std::string head = "resource \"stub_thing\" \"a\" {\n";
   BOOST_TEST(to_hcl(doc) == head + "  single = {}\n\n  nest {\n    a = 1\n  }\n}\n");
   BOOST_TEST(to_hcl(doc, {.schemas = &schemas}) ==

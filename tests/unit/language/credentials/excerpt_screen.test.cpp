@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/scratch_directory.hpp"
-#include <tfpp/impl/files/places/secret_excerpts.hpp>
+#include <tfpp/impl/compare/secrets/secret_excerpts.hpp>
 #include <tfpp/impl/language/credentials/excerpt_screen.hpp>
 
 #include <boost/test/unit_test.hpp>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/api/diagnostic/finding.hpp>
+#include <tfpp/api/language/diagnostic/finding.hpp>
 #include <tfpp/diagnostic.hpp>
 
 #include <boost/test/unit_test.hpp>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/api/grammar/feature_versions.hpp>
-#include <tfpp/api/grammar/function_versions.hpp>
+#include <tfpp/api/language/grammar/feature_versions.hpp>
+#include <tfpp/api/language/grammar/function_versions.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/api/grammar/type_kind.hpp>
+#include <tfpp/api/language/grammar/type_kind.hpp>
 #include <tfpp/impl/document/expr/static_type.hpp>
-#include <tfpp/impl/files/schema/image.hpp>
+#include <tfpp/impl/load/schema/image.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/api/grammar/version_text.hpp>
+#include <tfpp/api/language/grammar/version_text.hpp>
 
 #include <boost/test/unit_test.hpp>
 

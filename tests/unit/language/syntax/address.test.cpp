@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/api/syntax/address.hpp>
+#include <tfpp/api/language/syntax/address.hpp>
 
 #include <boost/test/unit_test.hpp>
 

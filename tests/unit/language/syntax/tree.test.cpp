@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/syntax.hpp"
-#include <tfpp/api/syntax/tree.hpp>
+#include <tfpp/api/language/syntax/tree.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/expr/call.hpp>
+#include <tfpp/api/document/expr/call.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/expr/native_printer.hpp>
 

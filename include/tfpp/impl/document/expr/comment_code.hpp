@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/expr/value_sink.hpp>
+#include <tfpp/api/document/expr/value_sink.hpp>
 #include <tfpp/impl/base/opaque.hpp>
 
 #include <cstddef>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/expr/expr.hpp>
+#include <tfpp/api/document/expr/expr.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/language/syntax/native_text.hpp>
 

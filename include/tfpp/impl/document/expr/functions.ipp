@@ -3,7 +3,7 @@
 // edit.
 #pragma once
 
-#include <tfpp/api/expr/functions.hpp>
+#include <tfpp/api/document/expr/functions.hpp>
 #include <tfpp/impl/base/inline.hpp>
 
 namespace tfpp::fn {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/expr/native.hpp>
+#include <tfpp/api/document/expr/native.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/language/syntax/parser.hpp>
 #include <tfpp/impl/language/syntax/printer.hpp>

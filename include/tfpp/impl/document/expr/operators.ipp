@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/expr/operators.hpp>
+#include <tfpp/api/document/expr/operators.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/document/expr/native_printer.hpp>

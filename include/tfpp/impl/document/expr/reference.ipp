@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/expr/reference.hpp>
+#include <tfpp/api/document/expr/reference.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
 

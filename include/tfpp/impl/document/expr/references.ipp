@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/expr/references.hpp>
+#include <tfpp/api/document/expr/references.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/text/replaced_spans.hpp>
 #include <tfpp/impl/document/expr/reference_walk.hpp>

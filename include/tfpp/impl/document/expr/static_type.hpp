@@ -4,8 +4,8 @@
 // Deduces the Terraform type of a C++ type at compile time.
 // See https://developer.hashicorp.com/terraform/language/expressions/types#type-conversion
 
-#include <tfpp/api/expr/known_type.hpp>
-#include <tfpp/api/expr/value_view.hpp>
+#include <tfpp/api/document/expr/known_type.hpp>
+#include <tfpp/api/document/expr/value_view.hpp>
 #include <tfpp/impl/language/grammar/type_conversion.hpp>
 
 #include <concepts>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/expr/value_view.hpp>
+#include <tfpp/api/document/expr/value_view.hpp>
 #include <tfpp/impl/base/included.hpp>
 #include <tfpp/impl/document/expr/own_json.hpp>
 

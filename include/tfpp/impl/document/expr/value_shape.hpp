@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/expr/value_sink.hpp>
-#include <tfpp/api/text/number.hpp>
+#include <tfpp/api/base/text/number.hpp>
+#include <tfpp/api/document/expr/value_sink.hpp>
 #include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/document/expr/own_functions.hpp>
 

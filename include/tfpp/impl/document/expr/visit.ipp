@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/expr/visit.hpp>
+#include <tfpp/api/document/expr/visit.hpp>
 #include <tfpp/impl/base/inline.hpp>
 
 #include <utility>

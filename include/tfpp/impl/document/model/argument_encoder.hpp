@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/expr/call.hpp>
+#include <tfpp/api/document/expr/call.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/document/model/placement.hpp>
 #include <tfpp/impl/document/tape/item_encoder.hpp>

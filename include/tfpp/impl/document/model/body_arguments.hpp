@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/model/name.hpp>
+#include <tfpp/api/document/model/name.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/document/expr/for_variables.hpp>
 #include <tfpp/impl/document/model/argument_encoder.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/model/name.hpp>
+#include <tfpp/api/document/model/name.hpp>
 #include <tfpp/fwd.hpp>
 #include <tfpp/impl/base/alive.hpp>
 #include <tfpp/impl/base/function_ref.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/model/commented.hpp>
+#include <tfpp/api/document/model/commented.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/body_blocks.hpp>
 #include <tfpp/impl/document/model/body_errors.hpp>

@@ -30,9 +30,9 @@ using ModuleEdit = FunctionRef<void(EditedModules&)>;
 template <class B, class F>
 struct TypedEdit;
 
-/// See impl/check/held_files.hpp.
+/// See impl/features/check/held_files.hpp.
 struct HeldFiles;
-/// See impl/check/stamp.hpp.
+/// See impl/features/check/stamp.hpp.
 class Stamp;
 
 /// `edit_modules` calls the edit, and changes nothing if it throws. `present`

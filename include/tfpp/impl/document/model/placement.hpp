@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/model/name.hpp>
+#include <tfpp/api/document/model/name.hpp>
 #include <tfpp/impl/document/model/argument_check.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>

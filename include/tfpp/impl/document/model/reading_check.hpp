@@ -3,7 +3,7 @@
 
 // Decides whether a value fits the reading of its position, for both the builder and the loader.
 
-#include <tfpp/api/expr/native.hpp>
+#include <tfpp/api/document/expr/native.hpp>
 #include <tfpp/grammar.hpp>
 #include <tfpp/impl/base/text/trim.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/tables/files.hpp>
-#include <tfpp/api/syntax/precedence.hpp>
+#include <tfpp/api/language/grammar/tables/files.hpp>
+#include <tfpp/api/language/syntax/precedence.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/text/key_text.hpp>
 #include <tfpp/impl/base/text/short_text.hpp>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/expr/native.hpp>
-#include <tfpp/api/expr/value_view.hpp>
+#include <tfpp/api/document/expr/native.hpp>
+#include <tfpp/api/document/expr/value_view.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/tape/sorted_members.hpp>
 #include <tfpp/impl/document/tape/tape.hpp>

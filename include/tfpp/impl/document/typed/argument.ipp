@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/typed/argument.hpp>
+#include <tfpp/api/document/typed/argument.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/blocks/replacement.hpp>
 #include <tfpp/impl/document/tape/list_views.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/typed/blocks_argument.hpp>
+#include <tfpp/api/document/typed/blocks_argument.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/blocks/replacement.hpp>
 #include <tfpp/impl/document/model/body_object.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/typed/nested.hpp>
+#include <tfpp/api/document/typed/nested.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/generated_order.hpp>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/expr/native.hpp>
-#include <tfpp/api/syntax/address.hpp>
+#include <tfpp/api/document/expr/native.hpp>
+#include <tfpp/api/language/syntax/address.hpp>
 #include <tfpp/impl/document/tape/tape.hpp>
 
 #include <optional>

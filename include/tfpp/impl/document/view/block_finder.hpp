@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/view/block_view.hpp>
+#include <tfpp/api/document/view/block_view.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
 

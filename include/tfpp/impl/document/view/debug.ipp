@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/view/block_view.hpp>
+#include <tfpp/api/document/view/block_view.hpp>
 #include <tfpp/debug.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/inline.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/view/references.hpp>
+#include <tfpp/api/document/view/references.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
 #include <tfpp/impl/document/view/block_walk.hpp>

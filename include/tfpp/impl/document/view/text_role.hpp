@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/expr/references.hpp>
+#include <tfpp/api/document/expr/references.hpp>
 #include <tfpp/grammar.hpp>
 #include <tfpp/impl/document/tape/tape.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/view/value_reader.hpp>
+#include <tfpp/api/document/view/value_reader.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/text/nearest_double.hpp>
 #include <tfpp/impl/document/expr/native_printer.hpp>

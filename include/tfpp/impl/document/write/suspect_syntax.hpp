@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/expr/native.hpp>
-#include <tfpp/api/expr/visit.hpp>
+#include <tfpp/api/document/expr/native.hpp>
+#include <tfpp/api/document/expr/visit.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/document/tape/cursor.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/diagnostic/finding.hpp>
+#include <tfpp/api/language/diagnostic/finding.hpp>
 
 #include <cstdint>
 

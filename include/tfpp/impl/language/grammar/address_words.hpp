@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/address_kind.hpp>
+#include <tfpp/api/language/grammar/address_kind.hpp>
 #include <tfpp/grammar.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 

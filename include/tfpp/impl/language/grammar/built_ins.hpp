@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/feature_versions.hpp>
+#include <tfpp/api/language/grammar/feature_versions.hpp>
 #include <tfpp/grammar.hpp>
 
 #include <string_view>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/type_kind.hpp>
+#include <tfpp/api/language/grammar/type_kind.hpp>
 #include <tfpp/impl/language/grammar/type_conversion.hpp>
 
 #include <cstddef>

@@ -3,7 +3,7 @@
 
 // Embeds the text of one expression in another, adding quotes and parentheses as needed.
 
-#include <tfpp/api/syntax/precedence.hpp>
+#include <tfpp/api/language/syntax/precedence.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/language/syntax/lexer.hpp>

@@ -4,7 +4,7 @@
 // What the parts of the parser share: the way back to whole expressions, and the constructs that
 // occur in several parts.
 
-#include <tfpp/api/syntax/tree.hpp>
+#include <tfpp/api/language/syntax/tree.hpp>
 #include <tfpp/impl/language/syntax/token_stream.hpp>
 
 #include <cstddef>

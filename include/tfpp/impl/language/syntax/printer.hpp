@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/type_kind.hpp>
-#include <tfpp/api/syntax/tree.hpp>
+#include <tfpp/api/language/grammar/type_kind.hpp>
+#include <tfpp/api/language/syntax/tree.hpp>
 #include <tfpp/impl/base/exchange.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/base/text/escape.hpp>

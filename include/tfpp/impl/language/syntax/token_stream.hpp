@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/syntax/tree.hpp>
+#include <tfpp/api/language/syntax/tree.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/language/syntax/lexer.hpp>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/syntax/tree.hpp>
+#include <tfpp/api/language/syntax/tree.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/language/grammar/type_keywords.hpp>
 #include <tfpp/impl/language/syntax/token_stream.hpp>

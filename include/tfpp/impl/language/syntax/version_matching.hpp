@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/types.hpp>
+#include <tfpp/api/language/grammar/types.hpp>
 #include <tfpp/impl/language/syntax/version_constraint.hpp>
 
 #include <cstdint>

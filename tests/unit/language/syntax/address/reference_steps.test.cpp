@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/api/expr/native.hpp>
+#include <tfpp/api/document/expr/native.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 
 #include <boost/test/unit_test.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/grammar/types.hpp>
+#include <tfpp/api/language/grammar/types.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 
 /// Rows shared by several parents: conditions, escape blocks, and the bodies that a provider or

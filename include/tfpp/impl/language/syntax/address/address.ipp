@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/syntax/address.hpp>
+#include <tfpp/api/language/syntax/address.hpp>
 #include <tfpp/impl/base/inline.hpp>
 
 #include <string>

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/text/escape.hpp>
+#include <tfpp/impl/features/check/module/open_text.hpp>
+#include <tfpp/impl/features/testing/match_record.hpp>
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace tfpp::detail {
+
+/// Returns a string or an expression of a document as its JSON string would have it.
+inline std::string source_of(const TestedValue& place) {
+  if (!place.is_expression()) return place.primitive().as_string();
+  const ValueRef value = place.value();
+  return value.is_text() || value.is_template() ? std::string(value.text())
+                                                : joined({"${", value.text(), "}"});
+}
+
+/// Implements `source_text`.
+class SourceRule final : public MatcherRule {
+ public:
+  explicit SourceRule(testing::Matcher text) : text_(std::move(text)) {}
+
+  [[nodiscard]] Wanted wanted() const override { return Wanted::anything; }
+  void match(const TestedValue& place, MatchRecord& record) const override {
+    if (place.is_in_plan())
+      return record.doubt(description(), place, "a plan has no expressions; test the document");
+    if (!place.is_expression()) return Access::match(text_, place, record);
+    const Value source(source_of(place));
+    Access::match(text_, TestedValue(node_of(source), grammar::Reading::literal_data), record);
+  }
+  [[nodiscard]] std::string description() const override {
+    return "source text: " + text_.description();
+  }
+
+ private:
+  testing::Matcher text_;
+};
+
+/// Implements `substring`.
+class SubstringRule final : public MatcherRule {
+ public:
+  explicit SubstringRule(std::string_view part) : part_(EvaluatedValue::string(part).as_string()) {}
+
+  [[nodiscard]] Wanted wanted() const override { return Wanted::text; }
+  void match(const TestedValue& place, MatchRecord& record) const override {
+    const auto has_it = [&](const std::string& text) { return text.contains(part_); };
+    if (place.form() == Found::text && has_it(place.primitive().as_string())) return;
+    const std::optional<OpenText> known = place.open_text();
+    if (!known || std::ranges::none_of(known->pieces, has_it)) record.reject(description(), place);
+  }
+  [[nodiscard]] std::string description() const override {
+    std::string out = "a string containing ";
+    text::append_quoted(out, part_);
+    return shortened(std::move(out));
+  }
+
+ private:
+  std::string part_;
+};
+
+}  // namespace tfpp::detail

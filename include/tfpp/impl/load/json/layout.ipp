@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/text/json_string.hpp>
+#include <tfpp/impl/load/json/layout.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp::detail {
+
+TFPP_INLINE JsonLayout::JsonLayout(std::string_view text, PlainArray<JsonToken> tokens)
+    : text_(text), tokens_(std::move(tokens)) {
+  lines_.push_back(0);
+  for (std::size_t at = text.find('\n'); at != std::string_view::npos; at = text.find('\n', at + 1))
+    lines_.push_back(at + 1);
+  Id open = none;
+  nodes_.reserve(tokens_.size() / 2 + 1);
+  for (std::uint32_t token = 0; token < tokens_.size(); ++token) {
+    switch (tokens_[token].type) {
+      case JsonTokenType::name:
+        break;
+      case JsonTokenType::object_end:
+      case JsonTokenType::array_end:
+        nodes_[open].last = token;
+        open = nodes_[open].parent;
+        break;
+      default:
+        open = add(token, open);
+    }
+  }
+}
+
+TFPP_INLINE bool JsonLayout::is_named(Id id, std::string_view wanted) const {
+  const JsonToken& token = name(id);
+  const std::string_view spelled = slice(token.begin, token.end);
+  const std::string_view inner = spelled.substr(1, spelled.size() - 2);
+  if (inner == wanted) return !inner.contains('\\');
+  for (const char c : inner) {
+    if (c == '\\' || static_cast<unsigned char>(c) >= 0x80)
+      return decode_json_string(spelled) == wanted;
+  }
+  return false;
+}
+
+TFPP_INLINE JsonLayout::Id JsonLayout::at_token(std::uint32_t token) const noexcept {
+  Id from = 0;
+  Id to = size();
+  while (from != to) {
+    const Id middle = from + (to - from) / 2;
+    if (nodes_[middle].token < token) {
+      from = middle + 1;
+    } else {
+      to = middle;
+    }
+  }
+  return from != size() && nodes_[from].token == token ? from : none;
+}
+
+TFPP_INLINE std::string_view JsonLayout::indentation(std::size_t at) const noexcept {
+  const std::size_t begin = lines_[line_of(at)];
+  std::size_t end = begin;
+  while (end < at && (text_[end] == ' ' || text_[end] == '\t')) ++end;
+  return slice(begin, end);
+}
+
+TFPP_INLINE std::string_view JsonLayout::line_end() const noexcept {
+  const bool has_return = lines_.size() > 1 && lines_[1] > 1 && text_[lines_[1] - 2] == '\r';
+  return has_return ? "\r\n" : "\n";
+}
+
+TFPP_INLINE JsonLayout::Id JsonLayout::add(std::uint32_t token, Id parent) {
+  const Id id = size();
+  Node node;
+  node.token = node.last = token;
+  node.parent = parent;
+  if (parent != none) {
+    Node& around = nodes_[parent];
+    node.previous = around.last_child;
+    if (around.last_child == none) {
+      around.first_child = id;
+    } else {
+      nodes_[around.last_child].next = id;
+    }
+    around.last_child = id;
+    ++around.children;
+  }
+  nodes_.push_back(node);
+  return is_container(id) ? id : parent;
+}
+
+TFPP_INLINE std::size_t JsonLayout::line_of(std::size_t at) const noexcept {
+  std::size_t from = 0;
+  std::size_t to = lines_.size();
+  while (to - from > 1) {
+    const std::size_t middle = from + (to - from) / 2;
+    if (lines_[middle] <= at) {
+      from = middle;
+    } else {
+      to = middle;
+    }
+  }
+  return from;
+}
+
+}  // namespace tfpp::detail

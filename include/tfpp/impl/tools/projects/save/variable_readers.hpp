@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/access.hpp>
+#include <tfpp/api/document/view/references.hpp>
+#include <tfpp/impl/language/syntax/address/instance_address.hpp>
+
+#include <cstddef>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace tfpp::detail {
+
+/// Finds the blocks of a module that a variable can reach through references.
+class VariableReaders {
+ public:
+  explicit VariableReaders(const Document& module) {
+    for (const BlockView& block : module.blocks()) {
+      const bool is_locals = block.row() == grammar::locals_block;
+      if (block.row() == grammar::resource_block || block.row() == grammar::data_block ||
+          block.row() == grammar::module_block)
+        indexes_.emplace(block.address(), size_);
+      ++size_;
+      std::vector<BlockReference> reads;
+      append_references(reads, block);
+      for (BlockReference& read : reads)
+        readers_[read.to].push_back(is_locals ? joined({"local.", first_name(read.path)})
+                                              : std::move(read.from));
+    }
+  }
+
+  /// The resources, data sources and module calls, each with its index among all blocks.
+  using Blocks = std::map<std::string, std::size_t>;
+
+  /// Returns the number of all blocks.
+  [[nodiscard]] std::size_t size() const noexcept { return size_; }
+  [[nodiscard]] const Blocks& all() const noexcept { return indexes_; }
+
+  /// Returns the blocks that read `variable`, directly or not.
+  [[nodiscard]] Blocks of(const std::string& variable) const {
+    Blocks found;
+    std::set<std::string> seen;
+    for (std::vector<std::string> pending{"var." + variable}; !pending.empty();) {
+      const auto [address, is_new] = seen.insert(std::move(pending.back()));
+      pending.pop_back();
+      if (!is_new) continue;
+      if (const auto block = indexes_.find(*address); block != indexes_.end()) found.insert(*block);
+      if (const auto next = readers_.find(*address); next != readers_.end())
+        pending.insert(pending.end(), next->second.begin(), next->second.end());
+    }
+    return found;
+  }
+
+ private:
+  std::size_t size_ = 0;
+  Blocks indexes_{};
+  /// By the address of each block or local value: those that refer to it.
+  std::map<std::string, std::vector<std::string>> readers_{};
+};
+
+}  // namespace tfpp::detail
