@@ -4,10 +4,10 @@
 
 Usage: scripts/checks/check_layers.py [ROOT]
 
-- scripts/checks/layers.txt lists the parts and their layers, lowest first. The layer L of the part P is the
-  folders tfpp/api/L and tfpp/impl/P/L, or tfpp/impl/P if L is named like P.
-- Besides api/ and impl/, blocks/ is the only folder in tfpp/.
-- A header includes only its own layer and lower ones, directly or through a public header.
+- scripts/checks/layers.txt lists the folders of tfpp/api and tfpp/impl, their layers, and what each may use.
+- Besides api/ and impl/, blocks/ is the only folder in tfpp/. It belongs to the layer document/blocks.
+- A header includes only what its folder may use, directly or through a public header.
+- tfpp.hpp, load.hpp and verify.hpp reach only the main path.
 - Includes form no cycle. The one exception is a header that ends with its own NAME.ipp.
 - Each .ipp is compiled by exactly one file in src/, and, unless it runs Terraform, by tfpp/src.hpp.
 - Headers that docs/reference/headers.md assigns to tfpp::core reach neither Boost nor a standard header that
@@ -16,7 +16,6 @@ Usage: scripts/checks/check_layers.py [ROOT]
 - No file in impl/ defines a public type.
 - Only impl/base/compiler.hpp uses the extensions of a compiler.
 - No header uses a name that Qt or <windows.h> defines as a macro.
-- Plans, moves, projects and running Terraform do not reach the layer testing.
 """
 import graphlib
 import re
@@ -27,11 +26,8 @@ from pathlib import Path, PurePosixPath
 INCLUDE = re.compile(r'\s*#\s*include\s*[<"]([^>"]+)[>"]')
 EXPENSIVE = {"filesystem", "iomanip", "iostream", "regex", "sstream"}
 ALL_DEFINITIONS = "tfpp/src.hpp"
-# These add the predicates to the declarations of their layer, so they are in no layer themselves.
-WITH_PREDICATES = {"tfpp/plan.hpp", "tfpp/refactor.hpp", "tfpp/project.hpp", "tfpp/terraform.hpp"}
-WITHOUT_TESTING = {"tfpp/plan", "tfpp/refactor", "tfpp/project", "tfpp/terraform"}
-# This takes effect only in a file that has included the higher layer already.
-LATE_INCLUDE = ("tfpp/structs.hpp", "tfpp/impl/load/data/open_data.hpp")
+MAIN_HEADERS = ("tfpp/tfpp.hpp", "tfpp/load.hpp", "tfpp/verify.hpp")
+TESTING = "features/testing"
 MOST_RAW_FILES = 35
 RAW_ACCESS = re.compile(
     r"\b(?:(?:read|write)_(?:node\w*|static_node|head)|after_(?:item|value)|value_of_argument|type_of_block|text_bytes"
@@ -60,10 +56,9 @@ def is_own_definition(header, included):
 
 
 def without_definitions(headers):
-    """Drops the list of all definitions, the include from each NAME.hpp to its NAME.ipp, and the late one."""
+    """Drops the list of all definitions, and the include from each NAME.hpp to its NAME.ipp."""
     return {
-        header: {name: line for name, line in includes.items()
-                 if not is_own_definition(header, name) and (header, name) != LATE_INCLUDE}
+        header: {name: line for name, line in includes.items() if not is_own_definition(header, name)}
         for header, includes in headers.items() if header != ALL_DEFINITIONS
     }
 
@@ -73,20 +68,20 @@ def is_at_root(header):
 
 
 def read_layers(text):
-    """Maps each layer's folders to its index and name."""
-    rows = [(part, layer) for part, names in re.findall(r"(\w+):(.*)", text) for layer in names.split()]
-    return {folder: (index, f"tfpp/{layer}") for index, (part, layer) in enumerate(rows)
-            for folder in ("tfpp/blocks" if layer == "blocks" else f"tfpp/api/{layer}",
-                           f"tfpp/impl/{layer}" if layer.split("/")[0] == part else f"tfpp/impl/{part}/{layer}")}
+    """Maps the folder of each layer to its part and index, and each part to the other parts that it may use."""
+    layers, usable = {}, {}
+    for part, names, listed in re.findall(r"^([\w/]+):(.*?)(?: uses (.*))?$", text, re.MULTILINE):
+        usable[part] = {other for other in usable if "/" not in other or other.split("/")[1] in listed.split()
+                        or (part.startswith("tools/") and other.startswith("features/") and other != TESTING)}
+        for index, name in enumerate(names.split()):
+            layers[str(PurePosixPath(part, name))] = (part, index)
+    return layers, usable
 
 
 def layer_of(header, layers):
-    """Returns the index and name of the header's layer, or None. NAME.hpp belongs to the layer NAME."""
-    if header in WITH_PREDICATES:
-        return None
-    path = PurePosixPath(header)
-    folders = [f"tfpp/api/{path.stem}"] if is_at_root(header) else map(str, path.parents)
-    return next((layers[folder] for folder in folders if folder in layers), None)
+    """Returns the folder of the header's layer, or None."""
+    inside = re.sub(r"^tfpp/(api|impl)/", "", re.sub(r"^tfpp/blocks/", "document/blocks/", header))
+    return next((str(folder) for folder in PurePosixPath(inside).parents if str(folder) in layers), None)
 
 
 def reachable(headers, starts, follow):
@@ -101,19 +96,32 @@ def reachable(headers, starts, follow):
     return sorted(seen & headers.keys())
 
 
-def layer_problems(headers, layers):
+def layer_problems(headers, declarations, layers, usable):
+    def needed(graph, included):
+        reached = reachable(graph, [included], is_at_root)
+        return {layer_of(name, layers) for name in reached} - {None}
+
     for header, includes in headers.items():
         own = layer_of(header, layers)
         if own is None:
             if not is_at_root(header):
                 yield f"include/{header}: its folder is not listed in scripts/checks/layers.txt"
             continue
+        part, index = layers[own]
         for included, line in includes.items():
-            reached = reachable(headers, [included], lambda name: layer_of(name, layers) is None)
-            highest = max((layer_of(name, layers) or own for name in reached), default=own)
-            if highest > own:
-                yield (f"include/{header}:{line}: <{included}> needs the higher layer "
-                       f"{highest[1]}")
+            # Within a part, a declaration may have its definition in a higher layer.
+            found = {one for one in needed(headers, included) if layers[one][0] not in {part, *usable[part]}}
+            if included in declarations[header]:
+                found |= {one for one in needed(declarations, included)
+                          if layers[one][0] == part and layers[one][1] > index}
+            if found:
+                yield f"include/{header}:{line}: <{included}> needs {min(found)}, which {own} may not use"
+
+
+def main_path_problems(headers):
+    for header in reachable(headers, MAIN_HEADERS, lambda name: True):
+        if re.match(r"tfpp/(api|impl)/(features|tools)/", header):
+            yield f"include/{header}: one of {', '.join(MAIN_HEADERS)} reaches it, but it is not on the main path"
 
 
 def cycle_problems(headers):
@@ -192,25 +200,14 @@ def portability_problems(root: Path) -> Iterator[str]:
                 yield f"{name}:{number}: {match[0].rstrip('(')} may be a macro; rename it, or write (std::min)(a, b)"
 
 
-def testing_problems(headers, layers):
-    def name_of_layer(header):
-        return (layer_of(header, layers) or (0, ""))[1]
-
-    for header in (header for header in headers if name_of_layer(header) in WITHOUT_TESTING):
-        for included, line in headers[header].items():
-            reached = reachable(headers, [included], lambda name: name_of_layer(name) not in WITHOUT_TESTING)
-            if "tfpp/testing" in map(name_of_layer, reached):
-                yield f"include/{header}:{line}: <{included}> needs tfpp/testing; predicates have their own layer"
-
-
 def main():
     root = Path(sys.argv[1]) if len(sys.argv) > 1 else Path(__file__).resolve().parents[2]
-    layers = read_layers((root / "scripts/checks/layers.txt").read_text())
+    layers, usable = read_layers((root / "scripts/checks/layers.txt").read_text())
     headers = read_includes(root)
     declarations = without_definitions(headers)
     problems = [
-        *layer_problems(declarations, layers),
-        *testing_problems(declarations, layers),
+        *layer_problems(headers, declarations, layers, usable),
+        *main_path_problems(headers),
         *cycle_problems(declarations),
         *raw_access_problems(root),
         *public_type_problems(root),

@@ -19,6 +19,11 @@ SEPARATE = "-DTFPP_SEPARATE_COMPILATION"
 # The lines of tfpp that a header reaches with separate compilation; for the others, beyond tfpp.hpp.
 LINES = {"tfpp": 11800, "typed": 750, "verify": 980, "check": 1950, "testing": 2700, "plan": 2850, "project": 3950,
          "structs": 1550, "terraform": 4450}
+# All lines of tfpp that some headers reach header-only, and the files that they must not reach.
+REACH = {("tfpp", "load", "verify"): (70937, []),
+         ("tfpp", "predicates"): (80500, ["features/check/rules/", "features/directories/", "features/functions/",
+                                          "features/rewrite/", "boost/regex", "bits/fs_path.h", "bits/chrono_io.h"]),
+         ("check",): (94000, ["features/rewrite/"])}
 # Standard headers that no signature in the header needs.
 UNWANTED = {"tfpp": ["algorithm", "filesystem", "functional", "map", "memory", "ostream", "ranges"],
             "check": ["algorithm", "filesystem", "ranges"],
@@ -53,6 +58,11 @@ def lines_by_file(*headers):
             counts[file].add(number)
         number += 1
     return {name: len(numbers) for name, numbers in counts.items()}
+
+
+def files_of(*headers):
+    source = "".join(f"#include <tfpp/{header}.hpp>\n" for header in headers)
+    return set(output_of(COMPILER, "-std=c++23", "-Iinclude", "-M", "-xc++", "-", text=source).split())
 
 
 def functions_of(program, *flags):
@@ -100,6 +110,13 @@ def verdicts():
         if header in UNWANTED:
             reached = {Path(name).name for name in files}
             yield none_of(f"{header}.hpp avoids costly standard headers", sorted(reached & {*UNWANTED[header]}))
+    for headers, (limit, unwanted) in REACH.items():
+        files = files_of(*headers)
+        lines = sum(Path(name).read_bytes().count(b"\n") for name in files if name.startswith("include/"))
+        yield at_most(f"lines of {' and '.join(headers)}, header-only", lines, limit)
+        if unwanted:
+            yield none_of(f"{headers[-1]}.hpp reaches only what it needs",
+                          [part for part in unwanted if any(part in name for name in files)])
     for program, limit in COMPILED_CODE.items():
         yield at_most(f"kB of {program}, compiled", kilobytes(functions_of(program, SEPARATE)), limit)
     for program in {**HEADER_ONLY_CODE, **HEADER_ONLY_FUNCTIONS}:

@@ -15,17 +15,18 @@ header() {
 tidy_tree() {
   rm -rf "${root:?}/include" && mkdir -p "$root"/{scripts/checks,docs/reference,src}
   header error.hpp string
-  header api/text/utf8.hpp tfpp/error.hpp string_view
-  header api/tape/tape.hpp tfpp/api/text/utf8.hpp
-  header value.hpp tfpp/api/tape/tape.hpp vector
-  header load.hpp tfpp/value.hpp tfpp/impl/files/load/load.ipp
-  header impl/files/load/load.ipp tfpp/load.hpp boost/json/value.hpp sstream
-  header src.hpp tfpp/impl/files/load/load.ipp
-  echo '#include <tfpp/impl/files/load/load.ipp>' >"$root/src/load.cpp"
-  printf '%s\n' 'base: base text' 'document: tape' 'files: load' 'check: testing' 'project: plan' \
+  header api/base/text/utf8.hpp tfpp/error.hpp string_view
+  header api/document/tape/tape.hpp tfpp/api/base/text/utf8.hpp
+  header value.hpp tfpp/api/document/tape/tape.hpp vector
+  header load.hpp tfpp/value.hpp tfpp/impl/load/load.ipp
+  header impl/load/load.ipp tfpp/load.hpp boost/json/value.hpp sstream
+  header src.hpp tfpp/impl/load/load.ipp
+  echo '#include <tfpp/impl/load/load.ipp>' >"$root/src/load.cpp"
+  printf '%s\n' 'base: . text' 'document: tape' 'load: .' 'features/edit: .' 'features/check: . uses edit' \
+    'features/testing: .' 'tools/plans: .' \
     >"$root/scripts/checks/layers.txt"
-  echo 'auto node = read_node(at);' >>"$root/include/tfpp/api/tape/tape.hpp"
-  echo api/tape/tape.hpp >"$root/scripts/checks/raw_tape_files.txt"
+  echo 'auto node = read_node(at);' >>"$root/include/tfpp/api/document/tape/tape.hpp"
+  echo api/document/tape/tape.hpp >"$root/scripts/checks/raw_tape_files.txt"
   echo '| values | `tfpp/value.hpp` (core) |' >"$root/docs/reference/headers.md"
 }
 # expect pass|fail WORDS
@@ -49,21 +50,21 @@ echo 'int n = std::min(1, 2);' >>"$root/include/tfpp/value.hpp"
 expect fail 'min may be a macro'
 echo 'bool b = &one.row() == &grammar::data_block;' >>"$root/src/load.cpp"
 expect fail 'load.cpp:2: each binary may have its own rows'
-header api/text/number.hpp tfpp/api/tape/tape.hpp
-expect fail 'text/number.hpp:2: <tfpp/api/tape/tape.hpp> needs the higher layer tfpp/tape'
-header api/text/tables/ranges.hpp tfpp/value.hpp
-expect fail 'ranges.hpp:2: <tfpp/value.hpp> needs the higher layer tfpp/tape'
-header api/tape/index.hpp tfpp/load.hpp
-expect fail 'index.hpp:2: <tfpp/load.hpp> needs the higher layer tfpp/load'
+header api/base/text/number.hpp tfpp/api/document/tape/tape.hpp
+expect fail 'text/number.hpp:2: <tfpp/api/document/tape/tape.hpp> needs document/tape, which'
+header api/base/text/tables/ranges.hpp tfpp/value.hpp
+expect fail 'ranges.hpp:2: <tfpp/value.hpp> needs document/tape, which'
+header api/document/tape/index.hpp tfpp/load.hpp
+expect fail 'index.hpp:2: <tfpp/load.hpp> needs load, which'
 header value.hpp tfpp/load.hpp
 expect fail 'load.ipp:3: tfpp::core must not include <boost/json/value.hpp>'
 for expensive in iostream regex filesystem iomanip sstream; do
-  header api/text/utf8.hpp string "$expensive"
+  header api/base/text/utf8.hpp string "$expensive"
   expect fail "utf8.hpp:3: tfpp::core must not include <$expensive>"
 done
 header impl/base/array.hpp tfpp/impl/document/tape/node.hpp
 header impl/document/tape/node.hpp string
-expect fail 'array.hpp:2: <tfpp/impl/document/tape/node.hpp> needs the higher layer tfpp/tape'
+expect fail 'array.hpp:2: <tfpp/impl/document/tape/node.hpp> needs document/tape, which'
 header impl/files/tape/node.hpp string
 expect fail 'files/tape/node.hpp: its folder is not listed'
 : >"$root/src/load.cpp"
@@ -78,9 +79,9 @@ rm "$root/include/tfpp/value.hpp"
 expect fail 'tfpp/value.hpp does not exist'
 : >"$root/docs/reference/headers.md"
 expect fail 'no row assigns a header'
-header api/text/utf8.hpp tfpp/api/text/other.hpp
-header api/text/other.hpp tfpp/api/text/utf8.hpp
-expect fail 'form a cycle: tfpp/api/text/'
+header api/base/text/utf8.hpp tfpp/api/base/text/other.hpp
+header api/base/text/other.hpp tfpp/api/base/text/utf8.hpp
+expect fail 'form a cycle: tfpp/api/base/text/'
 for use in 'after_item(item)' 'block.first_byte()' 'tape.bytes_at(0)' 'flags & BlockFlag::in_array'; do
   echo "auto x = $use;" >>"$root/include/tfpp/value.hpp"
   expect fail 'is private to the tape; use a cursor'
@@ -89,9 +90,20 @@ echo value.hpp >>"$root/scripts/checks/raw_tape_files.txt"
 expect fail 'remove include/tfpp/value.hpp, which has no raw access'
 seq 35 >>"$root/scripts/checks/raw_tape_files.txt"
 expect fail 'at most 35 files'
-printf '%s\n' 'namespace tfpp {' 'struct Shown {};' '}  // namespace tfpp' >>"$root/include/tfpp/impl/files/load/load.ipp"
+printf '%s\n' 'namespace tfpp {' 'struct Shown {};' '}  // namespace tfpp' >>"$root/include/tfpp/impl/load/load.ipp"
 expect fail 'load.ipp:6: a public type belongs in a public header'
-header api/testing/verdict.hpp string
-header api/plan/values.hpp tfpp/api/testing/verdict.hpp
-expect fail 'values.hpp:2: <tfpp/api/testing/verdict.hpp> needs tfpp/testing'
+header impl/base/array.hpp tfpp/api/base/text/utf8.hpp
+expect fail 'needs base/text, which base may not use'
+# uses FOLDER OTHER: lets a header of FOLDER include one of OTHER.
+uses() { header "api/$2/used.hpp" string && header "api/$1/user.hpp" "tfpp/api/$2/used.hpp"; }
+uses features/check features/edit && uses tools/plans features/check
+expect pass 'in order'
+for pair in load:features/edit features/edit:features/check features/testing:features/check \
+  features/check:tools/plans tools/plans:features/testing; do
+  uses "${pair%:*}" "${pair#*:}"
+  expect fail "needs ${pair#*:}, which ${pair%:*} may not use"
+done
+header api/features/edit/member.hpp string
+header verify.hpp tfpp/api/features/edit/member.hpp
+expect fail 'member.hpp: one of tfpp/tfpp.hpp, tfpp/load.hpp, tfpp/verify.hpp reaches it'
 exit "$failed"
