@@ -38,7 +38,7 @@ if(TARGET tfpp_functions)
   tfpp_add_example(emitter apply SOURCE emitter/emitter.cpp)
   target_link_libraries(emitter PRIVATE tfpp::compiled tfpp::functions)
   add_executable(emitter_test emitter/emitter.test.cpp)
-  target_compile_definitions(emitter_test PRIVATE BOOST_TEST_DYN_LINK)
+  target_compile_definitions(emitter_test PRIVATE BOOST_TEST_DYN_LINK BOOST_TEST_MODULE=emitter)
   target_link_libraries(emitter_test
     PRIVATE tfpp::compiled tfpp::functions tfpp_developer_warnings Boost::unit_test_framework)
   add_test(NAME examples/emitter/tests COMMAND emitter_test WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/emitter)

@@ -41,29 +41,45 @@ def measure_header_only(scratch: Path, name: str, text: str, *flags: str) -> Non
 
 def measure_readme(scratch: Path) -> None:
     readme = (ROOT / "README.md").read_text("utf-8")
-    program, test, renderer = re.findall(r"^```cpp\n(.*?)^```$", readme, re.M | re.S)
-    (scratch / "stack.hpp").write_text(program[:program.index("int main")], "utf-8")
-    header_only_test = "#include <boost/json/src.hpp>\n" + test.replace("test/unit_test", "test/included/unit_test")
+    program, header, main, test, renderer = re.findall(r"^```cpp\n(.*?)^```$", readme, re.M | re.S)
+    (scratch / "stack.hpp").write_text(header, "utf-8")
+    start = "#define BOOST_TEST_MODULE stack\n#include <boost/json/src.hpp>\n"
     measure_header_only(scratch, "program", program)
     measure_header_only(scratch, "renderer", renderer, "-lboost_json")
-    measure_header_only(scratch, "test", header_only_test)
+    measure_header_only(scratch, "test", start + test.replace("test/unit_test", "test/included/unit_test"))
+    lists = re.findall(r"^```cmake\n(.*?)^```$", readme, re.M | re.S)[0].replace("(tfpp)", f'("{ROOT}" tfpp)')
+    (scratch / "main.cpp").write_text(main, "utf-8")
     (scratch / "stack.test.cpp").write_text(test, "utf-8")
-    lists = re.findall(r"^```cmake\n(.*?)^```$", readme, re.M | re.S)[0].replace("(.. ", f'("{ROOT}" ')
-    for target in ("compiled_library", "compiled"):
-        (scratch / "CMakeLists.txt").write_text(lists.replace("compiled_library", target), "utf-8")
-        measure_edits(scratch, target)
+    for name, option in (("library", ""), ("tools", " TOOLS")):
+        (scratch / "CMakeLists.txt").write_text(lists.replace("(stack_test", "(stack_test" + option), "utf-8")
+        measure_edits(scratch, name, "stack.test.cpp", f"the README's test, with the {name}")
 
 
-def measure_edits(project: Path, target: str) -> None:
-    build = ["cmake", "--build", str(project / target)]
+def measure_boost_test(scratch: Path) -> None:
+    (scratch / "peer.cpp").write_text((HERE / "unit_test.boost.cpp").read_text("utf-8"), "utf-8")
+    lists = f"""cmake_minimum_required(VERSION 4.4)
+        project(peer CXX)
+        set(CMAKE_CXX_STANDARD 23)
+        set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
+        find_package(Boost CONFIG REQUIRED json unit_test_framework)
+        add_executable(peer peer.cpp "{ROOT}/cmake/tfppTestMain.cpp")
+        target_link_libraries(peer PRIVATE Boost::json Boost::unit_test_framework)
+        """
+    precompiled = "target_precompile_headers(peer PRIVATE <boost/json.hpp> <boost/test/unit_test.hpp>)"
+    for name, line in (("plain", ""), ("precompiled", precompiled)):
+        (scratch / "CMakeLists.txt").write_text(lists + line, "utf-8")
+        measure_edits(scratch, name, "peer.cpp", f"a test on Boost.JSON, {name}")
+
+
+def measure_edits(project: Path, folder: str, edited: str, what: str) -> None:
+    build = ["cmake", "--build", str(project / folder)]
     first = cpu_seconds("cmake", "-S", str(project), "-B", build[-1], "-G", "Ninja", "-DCMAKE_CXX_COMPILER_LAUNCHER=")
     first += cpu_seconds(*build)
     edits = []
     for _ in range(RUNS):
-        (project / "stack.hpp").touch()
+        (project / edited).touch()
         edits.append(cpu_seconds(*build))
-    edit = statistics.median(edits)
-    print(f"the README's test, tfpp::{target}: {edit:.1f} s, after a first build of {first:.0f} s", flush=True)
+    print(f"{what}: {statistics.median(edits):.1f} s, after a first build of {first:.0f} s", flush=True)
 
 
 def measure_pair(scratch: Path, job: str, level: str, our_flags: list[str]) -> None:
@@ -88,6 +104,7 @@ def main(arguments: list[str]) -> None:
     with tempfile.TemporaryDirectory() as folder:
         scratch = Path(folder)
         measure_readme(scratch)
+        measure_boost_test(scratch)
         measure_header_only(scratch, "comparison", (HERE / "compare.cpp").read_text("utf-8"), "-lboost_json")
         measure_pair(scratch, "quickstart", "-O0", [])
         measure_pair(scratch, "quickstart", "-O2", [])

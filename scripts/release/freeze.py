@@ -12,7 +12,6 @@ import shutil
 import subprocess
 import sys
 import tempfile
-import textwrap
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
@@ -88,22 +87,17 @@ def freeze_page(name: str, page: str) -> list[Program]:
 
 
 def freeze_readme(page: str) -> list[Program]:
-    """Makes the edits that the README tells its reader to make."""
-    first, test, render = fenced(page, "cpp")
-    header, main = first.split("\nint main")
-    compare = re.findall(r"^    #include <tfpp/diff.hpp>\n(?:    .*\n)+", page, re.MULTILINE)[0]
-    files = {"stack.hpp": header, "main.cpp": f'#include "stack.hpp"\nint main{main}', "stack.test.cpp": test,
-             "compare.cpp": '#include "stack.hpp"\n' + textwrap.dedent(compare), "render.cpp": render,
-             "templates/queue.tf": fenced(page, "hcl")[0]}
+    """Saves the files of the README as it tells its reader to."""
+    first, header, main, test, render = fenced(page, "cpp")
+    files = {"first.cpp": first, "stack.hpp": header, "main.cpp": main, "render.cpp": render,
+             "stack.test.cpp": "#define BOOST_TEST_MODULE stack\n" + test, "templates/queue.tf": fenced(page, "hcl")[0]}
     for name, text in files.items():
         write(f"pages/README/{name}", text)
-    executables = {"main": ["main.cpp"], "compare": ["compare.cpp"], "tests": ["stack.test.cpp"],
-                   "render": ["render.cpp"]}
-    return [Program("pages/README/header_only", ["pages/README"], {"main": ["main.cpp"]}, runs("main"),
+    executables = {"main": ["main.cpp"], "tests": ["stack.test.cpp"], "render": ["render.cpp"]}
+    return [Program("pages/README/header_only", ["pages/README"], {"main": ["first.cpp"]}, runs("main"),
                     header_only=True),
             Program("pages/README/compiled", ["pages/README"], executables,
-                    runs("main && compare", "main && tests -t the_file_holds_what_was_built", "main && tests",
-                         "render >printed"))]
+                    runs("main && tests -t the_file_holds_what_was_built", "main && tests", "render >printed"))]
 
 
 def freeze_typed_classes(page: str, tree: Path) -> list[Program]:

@@ -31,6 +31,8 @@ target_include_directories(prebuilt INTERFACE include)
 target_compile_features(prebuilt INTERFACE cxx_std_23)
 target_compile_definitions(prebuilt INTERFACE TFPP_SEPARATE_COMPILATION)
 target_link_libraries(prebuilt INTERFACE "$library" Boost::json)
+add_library(tfpp::compiled ALIAS prebuilt)
+include(cmake/tfppPrograms.cmake)
 END
 fi
 
@@ -39,29 +41,24 @@ bash -e "${commands[0]}"
 diff -u "$work"/fences/*.json main.tf.json
 cp main.tf.json "$work/first"
 
-indented=$(indented_lines "$root/README.md" 'Load it back, and test it')
-sed "/^int main/d; s|$(quoted '10\.0\.')|$(quoted '10\.1\.')|" main.cpp >compare.cpp
-sed '/^int main/q' <<<"$indented" >>compare.cpp
-bash -ec "$(quoted 'g++ [^`]*compare')" | diff -u <(grep '^ *~' <<<"$indented") -
-
-mkdir stack
-sed '/^int main/d' main.cpp >stack/stack.hpp
-sed -i -n '/^int main/s|^|#include "stack/stack.hpp"\n|p' main.cpp
-cp "${sources[1]}" stack/stack.test.cpp
-cp "$work"/fences/*.cmake stack/CMakeLists.txt
+mkdir "$work/project"
+cd "$work/project"
+ln -s "$work/clone" tfpp
+cp "$work"/fences/*.cmake CMakeLists.txt
+for source in "${sources[@]:1:3}"; do cp "$source" "$(sed -n '1s|^// ||p' "$source")"; done
 if BOOST_TEST_COLOR_OUTPUT=no bash -e "${commands[1]}" >printed 2>&1; then
   echo 'the tests pass, but one should fail' && exit 1
 fi
 grep -q '1 failure is detected' printed || { cat printed && exit 1; }
-sed -n "s|$PWD/stack/|.../|; /: error: /,/evaluates to false/p" printed | diff -u "$work"/fences/*.text - || { cat printed && exit 1; }
+sed -n "s|$PWD/|.../|; /: error: /,/evaluates to false/p" printed | diff -u "$work"/fences/*.text - || { cat printed && exit 1; }
 
-sed -i "/vpc.attr/s|;\$|$(quoted '\.set("tags"');|" stack/stack.hpp
-bash -e "${commands[0]}"
+sed -i "/auto jobs/s|;\$|$(quoted '\.set("tags"');|" stack.hpp
 bash -e "${commands[1]}"
 
+cd "$work/clone"
 mkdir templates
 cp "${templates[0]}" templates/queue.tf
-cp "${sources[2]}" render.cpp
+cp "${sources[4]}" render.cpp
 bash -ec "$(quoted 'g++ [^`]*render')" |
   diff -u <(sed "/^variable/d; s/name = .*/$(quoted 'name = ')/" templates/queue.tf) -
 

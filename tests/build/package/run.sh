@@ -117,6 +117,7 @@ try_vendored() {
   try 'tfpp::compiled' compiled/run.sh "$work/whole"
   try 'tfpp::terraform' terraform/run.sh "$work/whole"
   try '<tfpp/src.hpp> with and without the tools' compiled/src_hpp.sh "$work/whole"
+  try 'tfpp_add_generator and tfpp_add_test with Make and GNU ld' ./programs.sh 'Unix Makefiles'
   try 'FetchContent' ./fetch_content.sh
   try 'CPM' ./fetch_content.sh cpm
   try 'Conan' ./package_managers.sh conan
