@@ -193,6 +193,22 @@ inline Seconds save_read_outputs(int count) {
   return timed([&] { tfpp::Project().add(base, app).save(directory.path()); });
 }
 
+/// Times the first save of a root that reads one of many outputs, each set by a variable file.
+inline Seconds save_one_read_output(int count) {
+  tfpp::Root base("base");
+  tfpp::VariableValues values;
+  for (int i = 0; i < count; ++i) {
+    const std::string name = numbered("a#", i);
+    base.add(tfpp::Variable(name), tfpp::Output(name).value(tfpp::var(name)));
+    values.set(name, i);
+  }
+  base.values(values);
+  tfpp::Root app("app");
+  app.add(tfpp::Resource("terraform_data", "a").count(app.read(base).attr(numbered("a#", 1))));
+  const tfpp::TemporaryDirectory directory;
+  return timed([&] { tfpp::Project().add(base, app).save(directory.path()); });
+}
+
 inline Seconds save_first(int count) {
   tfpp::Root root("app");
   for (int i = 0; i < count; ++i) root.add(tfpp::Resource("t", numbered("a#", i)).set("x", i));
@@ -235,6 +251,7 @@ inline Comparisons project_comparisons() {
       linear("project/plan_mocked_instances", plan_mocked_instances, 2'000),
       linear("project/save_flags", save_flags, 800),
       linear("project/save_read_outputs", save_read_outputs, 800),
+      linear("project/save_one_read_output", save_one_read_output, 800),
       linear("project/save_first", save_first, 10'000),
       linear("project/save_files", save_files, 2'000),
       linear("project/save_exact_answers", save_exact_answers, 1'000),

@@ -7,7 +7,7 @@
 // with Terraform's summaries, located in the file and in the C++ source. It reads no state, and
 // downloads nothing.
 //
-// See docs/architecture/check.md and
+// See docs/architecture/features.md and
 // https://developer.hashicorp.com/terraform/cli/commands/validate
 
 #include <tfpp/api/features/check/module_files.hpp>

@@ -120,15 +120,16 @@ class Checkpoint : public DocumentWatch {
 
   /// Indexes `blocks` and moves them into the document, in place of its own. Apart from additions
   /// and `move_block`, this is the only change to the blocks of a document.
-  /// @param is_same Whether these are the document's own blocks, whose names it knows already.
-  static void install(Document& document, BlockSequence& blocks, bool is_same = false) {
+  /// @param keeps_all_blocks Whether these are the document's own blocks, whose names it knows
+  /// already.
+  static void install(Document& document, BlockSequence& blocks, bool keeps_all_blocks = false) {
     for_each_of(document, [](Checkpoint& open) { open.save(); });
     BlockTree tree;
     Declarations declarations;
     for (const ItemRef item : blocks.tape.items()) {
       if (const CommentRef comment = item.as_comment()) {
         tree.add_comment(blocks.tape, comment);
-      } else if (is_same) {
+      } else if (keeps_all_blocks) {
         tree.add(blocks.tape, item.as_block(), false, blocks.entries[tree.entries().size()].origin);
       } else {
         declarations.enter(tree, blocks.tape, item.as_block(),
@@ -138,7 +139,7 @@ class Checkpoint : public DocumentWatch {
     tree.take_serials(tree_of(document), blocks.entries);
     DocumentAccess::tape(document).swap(blocks.tape);
     std::swap(DocumentAccess::tree(document), tree);
-    if (!is_same) std::swap(DocumentAccess::declarations(document), declarations);
+    if (!keeps_all_blocks) std::swap(DocumentAccess::declarations(document), declarations);
     DocumentAccess::unused(document) = 0;
     // The record would keep the old tape in memory.
     DocumentAccess::source(document).record = Opaque();

@@ -80,15 +80,15 @@ class DocumentEditor {
     BlockSequence blocks;
     Tape& tape = blocks.tape;
     const BlockTree& old = tree_of(document_);
-    bool is_same = true;
+    bool keeps_all_blocks = true;
     old.for_each([&](std::size_t comment) { tape.append(tape_of(document_).cursor(comment)); },
                  [&](std::uint32_t id) {
                    const Fate fate = decide(block(id), id, tape);
-                   is_same = is_same && fate == Fate::kept;
+                   keeps_all_blocks = keeps_all_blocks && fate == Fate::kept;
                    if (fate == Fate::kept) tape.append(block(id));
                    if (fate != Fate::dropped) blocks.entries.push_back(old.entry(id));
                  });
-    Checkpoint::install(document_, blocks, is_same);
+    Checkpoint::install(document_, blocks, keeps_all_blocks);
   }
 
   /// Makes writing accept all strings, once they have been examined; see suspects.hpp.

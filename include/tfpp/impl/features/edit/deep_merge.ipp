@@ -112,7 +112,7 @@ inline Value merge_into_expression(const Expr& before, const ValueReader& added)
     const Expr name = expr(MergeCall::base_name);
     return MergeCall::naming(before, fn::merge(name, merged_members({}, added, &name)));
   };
-  if (const std::optional<Value> last = call.last_object(added)) {
+  if (const std::optional<Value> last = call.members_to_merge_with(added)) {
     const Expr base = call.without_last();
     const ValueReader members(node_of(*last), {});
     const Value merged = merged_members(members, added, &base);

@@ -40,9 +40,12 @@ class MergeCall {
 
   /// Returns the last of several arguments, if it is an object that is written out. The result is
   /// empty if no key of `added` can be among its own, because converting them all is slow.
-  [[nodiscard]] std::optional<Value> last_object(const ValueReader& added) const {
+  [[nodiscard]] std::optional<Value> members_to_merge_with(const ValueReader& added) const {
     if (!has_last_object()) return std::nullopt;
     const SyntaxNode object = arguments_.back();
+    // An object on one line in another style is printed anew, so that its spacing stays even.
+    const std::string_view own = span_of(object).in(text_);
+    if (!has_layout(own) && !own.starts_with("{ ")) return value_of(object);
     for (const ObjectMember& member : added.members())
       if (!constant_name(member)) return value_of(object);
     for (SyntaxNode::Iterator key = object.begin(); key != object.end(); ++ ++key)
@@ -65,7 +68,7 @@ class MergeCall {
 
   /// Returns the call with other members in its last argument, unless that would lose line breaks
   /// or comments.
-  /// @param old the result of `last_object`
+  /// @param old the result of `members_to_merge_with`; if it is empty, all members are appended
   /// @param members those of `old`, changed or not, and then the new ones
   [[nodiscard]] std::optional<Expr> with_last(const ValueReader& old,
                                               const ValueReader& members) const {

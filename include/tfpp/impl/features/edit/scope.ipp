@@ -205,10 +205,10 @@ class ScopeAddition {
       fail_update(use, moved->text);
     const BlockRef block = editor_.block(entry);
     const BodyStore updated = std::exchange(shared->updated, BodyStore());
-    const bool is_same = updated.is_block() && block.items().is_copy_of(updated.items()) &&
-                         block.notes().is_copy_of(updated.node().notes());
-    ScopeNotes notes = is_same ? std::move(shared->notes) : notes_of(block);
-    std::vector<ScopeMention> mentions = is_same ? use.mentions : current_mentions(use, block);
+    const bool is_unedited = updated.is_block() && block.items().is_copy_of(updated.items()) &&
+                             block.notes().is_copy_of(updated.node().notes());
+    ScopeNotes notes = is_unedited ? std::move(shared->notes) : notes_of(block);
+    std::vector<ScopeMention> mentions = is_unedited ? use.mentions : current_mentions(use, block);
     std::vector<ScopeMention*> moving;
     ScopeNotes old;
     for (ScopeMention& mention : mentions) {

@@ -10,7 +10,7 @@
 // that has its annotations. Otherwise structured bindings find the members, and the names come from
 // the signature that the compiler prints for a function template.
 //
-// This layer knows nothing about blocks or documents. See docs/architecture/meaning.md.
+// This layer knows nothing about blocks or documents. See docs/architecture/features.md.
 
 #include <boost/describe/enumerators.hpp>
 #include <boost/describe/members.hpp>

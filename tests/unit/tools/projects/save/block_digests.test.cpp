@@ -91,6 +91,23 @@ BOOST_AUTO_TEST_CASE(each_value_of_a_variable_file_reaches_the_digest_of_its_blo
   }
 }
 
+BOOST_AUTO_TEST_CASE(the_digest_of_a_reader_has_only_the_values_of_the_output_that_it_reads) {
+  const auto digest_with = [](const std::string& values) {
+    const Root base = Root("base").add(Variable("a"), Variable("b"), Output("a").value(var("a")),
+                                       Output("b").value(var("b")));
+    Root app("app");
+    app.add(Resource("a_b", "reader").count(app.read(base).attr("a")));
+    const Folder out;
+    out.write({{"base/prod.tfvars", values}});
+    Project().add(base, app).save(out.path());
+    const std::string manifest = tfpp_test::read_file(out.path() / ".tfpp-manifest.json");
+    const std::size_t start = manifest.find("\"a_b.reader\"");
+    return manifest.substr(start, manifest.find('\n', start) - start);
+  };
+  BOOST_TEST(digest_with("a = 1\nb = 1") == digest_with("a = 1\nb = 2"));
+  BOOST_TEST(digest_with("a = 1\nb = 1") != digest_with("a = 2\nb = 1"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace block_digests_tests

@@ -9,7 +9,7 @@
 //
 // This layer does not know which rules run or how their findings are presented.
 //
-// See docs/architecture/check.md and
+// See docs/architecture/features.md and
 // https://developer.hashicorp.com/terraform/language/files
 
 #include <tfpp/access.hpp>

@@ -143,10 +143,11 @@ class RootDigester {
       out_.unrecordable.insert(block);
   }
 
-  Descriptions described(const Deployment& deployment) {
+  Descriptions described(const Deployment& deployment) { return described(deployment, outputs_); }
+  Descriptions described(const Deployment& deployment, const std::vector<std::string>& outputs) {
     Inventory inventory(version_, &deployment);
     Descriptions out = outputs_.empty() ? blocks_in(inventory) : Descriptions();
-    for (const std::string& name : outputs_) {
+    for (const std::string& name : outputs) {
       const std::string text = inventory.output_text(name);
       out[name] = {.digest = digest_of(text), .unknowns = {text}};
     }
@@ -193,7 +194,7 @@ class RootDigester {
       const std::string name = file.path.substr(file.path.rfind('/') + 1);
       if (FileName(name).is_automatic()) files[name] = values_in(file.document);
     }
-    const VariableReaders readers((*version_.directory).partial());
+    const VariableReaders readers((*version_.directory).partial(), outputs_.size() > 1);
     for (const auto& [block, effect] : effects_of(secret_defaults_, "", readers))
       out_.blocks[block].open = fingerprint(out_.blocks[block].open + effect);
     for (const auto& [file, values] : files)
@@ -206,15 +207,17 @@ class RootDigester {
     VariableSources values{};
     /// Says for each block of the root whether one of the values reaches it.
     std::vector<bool> reaches{};
+    /// If several outputs are described, the names of those that the values reach.
+    std::vector<std::string> outputs{};
     Descriptions found{};
   };
 
   /// Puts `value` into the first group that reaches none of its `blocks`, and returns that index.
-  /// Outputs are described as a whole, so there each value gets a group of its own.
+  /// A single name may stand for all outputs, so there each value gets a group of its own.
   std::size_t add_to(std::vector<ValueGroup>& groups, const VariableSources::value_type& value,
                      const VariableReaders::Blocks& blocks, std::size_t block_count) const {
     const auto has_room = [&](const ValueGroup& one) {
-      return outputs_.empty() && std::ranges::none_of(blocks, [&](const auto& block) {
+      return outputs_.size() != 1 && std::ranges::none_of(blocks, [&](const auto& block) {
                return one.reaches[block.second];
              });
     };
@@ -227,7 +230,7 @@ class RootDigester {
   }
 
   /// Describes the blocks that the values of `group` reach, and leaves out all others.
-  void describe(ValueGroup& group, const VariableReaders& readers) {
+  void describe_group(ValueGroup& group, const VariableReaders& readers) {
     const std::vector<bool>* const given = version_.left_out;
     std::vector<bool> left_out = given != nullptr ? *given : std::vector<bool>(readers.size());
     for (const auto& [address, index] : readers.all())
@@ -235,15 +238,18 @@ class RootDigester {
     Deployment one = open_;
     one.values = group.values;
     version_.left_out = &left_out;
-    group.found = described(one);
+    const bool has_no_output = outputs_.size() > 1 && group.outputs.empty();
+    if (!has_no_output)
+      group.found = described(one, outputs_.size() > 1 ? group.outputs : outputs_);
     version_.left_out = given;
   }
 
   /// Returns the keys of `usual_` that are in some blocks of the root.
   [[nodiscard]] std::vector<std::string> described_in(const VariableReaders::Blocks& blocks) const {
-    if (!outputs_.empty()) return outputs_;
+    if (outputs_.size() == 1) return outputs_;
     std::vector<std::string> keys;
     for (const auto& [address, index] : blocks) {
+      if (!outputs_.empty()) keys.push_back(address.substr(address.find('.') + 1));
       if (usual_.contains(address)) keys.push_back(address);
       const std::string prefix = address + '.';
       for (auto at = usual_.lower_bound(prefix);
@@ -263,9 +269,12 @@ class RootDigester {
     for (const auto& value : values) {
       if (!value.second.exists() || !deciding_.contains(value.first) || usual_.empty()) continue;
       const VariableReaders::Blocks blocks = readers.of(value.first);
-      tried[value.first] = {add_to(groups, value, blocks, readers.size()), described_in(blocks)};
+      const auto& [group, keys] = tried[value.first] = {
+          add_to(groups, value, blocks, readers.size()), described_in(blocks)};
+      if (outputs_.size() > 1)
+        groups[group].outputs.insert(groups[group].outputs.end(), keys.begin(), keys.end());
     }
-    for (ValueGroup& group : groups) describe(group, readers);
+    for (ValueGroup& group : groups) describe_group(group, readers);
     std::map<std::string, std::string> effects;
     for (const auto& [name, where] : tried) {
       const auto& [group, blocks] = where;

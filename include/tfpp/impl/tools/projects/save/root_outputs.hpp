@@ -104,15 +104,15 @@ class RootOutputs {
     if (text::is_identifier(name) && tried_together_.insert(path).second) {
       std::vector<std::string> all;
       for (const BlockView& block : module.partial().outputs()) all.emplace_back(block.label(0));
-      describe(path, all);
+      record_outputs(path, all);
     }
-    if (!outputs_.contains(which)) describe(path, {name});
+    if (!outputs_.contains(which)) record_outputs(path, {name});
     return outputs_.at(which);
   }
 
   /// Describes some outputs of a root in one pass. Records nothing if they read more of other roots
   /// than the blocks do, because one pass cannot tell which of several outputs that is.
-  void describe(const std::string& path, const std::vector<std::string>& names) {
+  void record_outputs(const std::string& path, const std::vector<std::string>& names) {
     std::set<Name> reads;
     RootVersion version = root_(path);
     version.remote_output = [&](std::string_view state, std::string_view read) {
@@ -143,7 +143,7 @@ class RootOutputs {
   std::set<std::string> roots_{};
   std::map<std::string, std::string, std::less<>> by_reader_name_{};
   std::map<Name, Output> outputs_{};
-  /// The roots whose outputs `describe` has been given all at once.
+  /// The roots whose outputs `record_outputs` has been given all at once.
   std::set<std::string> tried_together_{};
 };
 

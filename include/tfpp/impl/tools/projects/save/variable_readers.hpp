@@ -17,11 +17,14 @@ namespace tfpp::detail {
 /// Finds the blocks of a module that a variable can reach through references.
 class VariableReaders {
  public:
-  explicit VariableReaders(const Document& module) {
+  /// @param finds_outputs Whether to find the outputs instead of the blocks that have instances.
+  VariableReaders(const Document& module, bool finds_outputs) {
     for (const BlockView& block : module.blocks()) {
       const bool is_locals = block.row() == grammar::locals_block;
-      if (block.row() == grammar::resource_block || block.row() == grammar::data_block ||
-          block.row() == grammar::module_block)
+      if (finds_outputs
+              ? block.row() == grammar::output_block
+              : block.row() == grammar::resource_block || block.row() == grammar::data_block ||
+                    block.row() == grammar::module_block)
         indexes_.emplace(block.address(), size_);
       ++size_;
       std::vector<BlockReference> reads;
@@ -32,7 +35,7 @@ class VariableReaders {
     }
   }
 
-  /// The resources, data sources and module calls, each with its index among all blocks.
+  /// The blocks that it can find, each with its index among all blocks.
   using Blocks = std::map<std::string, std::size_t>;
 
   /// Returns the number of all blocks.
