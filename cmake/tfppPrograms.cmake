@@ -22,8 +22,9 @@ function(tfpp_add_test name)
     find_package(Boost QUIET CONFIG COMPONENTS unit_test_framework)
   endif()
   if(NOT TARGET Boost::unit_test_framework)
-    message(FATAL_ERROR "tfpp_add_test(${name}) needs Boost.Test, in the version of the other Boost libraries. "
-      "Install it as docs/installing.md describes, or add its prefix to CMAKE_PREFIX_PATH.")
+    message(FATAL_ERROR "tfpp_add_test(${name}) needs Boost.Test, in the version of the other Boost libraries. On Debian:
+    sudo apt-get install libboost-test${Boost_VERSION_MAJOR}.${Boost_VERSION_MINOR}-dev
+If it is installed under another prefix, add that to CMAKE_PREFIX_PATH.")
   endif()
   target_sources(${name} PRIVATE ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/tfppTestMain.cpp)
   target_link_libraries(${name} PRIVATE Boost::unit_test_framework)
