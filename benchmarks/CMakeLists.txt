@@ -78,6 +78,9 @@ if(UNIX)
   target_link_libraries(project_folder PRIVATE tfpp::compiled)
 endif()
 
+tfpp_add_benchmark(project_tree project_tree.cpp)
+target_link_libraries(project_tree PRIVATE tfpp::compiled)
+
 tfpp_add_benchmark(project_layout project_layout.cpp)
 target_link_libraries(project_layout PRIVATE tfpp::compiled)
 

@@ -49,6 +49,31 @@ BOOST_AUTO_TEST_CASE(a_repeated_block_may_read_built_in_names_and_iterators) {
   BOOST_TEST(count == 5U);
 }
 
+BOOST_AUTO_TEST_CASE(a_change_of_another_root_reaches_the_modules_that_read_it) {
+  for (const std::string keys :
+       {"data.terraform_remote_state.base.outputs.keys",
+        R"(jsondecode(file("${path.root}/../base/main.tf.json")).output.keys.value)"}) {
+    const bool reads_state = keys.starts_with("data");
+    const auto inner = LocalModule("inner").file(
+        "main.tf", "resource t_a a { for_each = toset(" + keys + ") }\n" +
+                       (reads_state ? "data terraform_remote_state base {\nbackend = \"local\"\n"
+                                      "config = { path = \"../base/terraform.tfstate\" }\n}"
+                                    : ""));
+    const auto outer = LocalModule("outer").file("main.tf", "module m { source = \"../inner\" }");
+    const Root app = Root("app").file("main.tf", "module m { source = \"../outer\" }");
+    const tfpp_test::ScratchDirectory out;
+    const auto save = [&](const Value& all) {
+      Project()
+          .add(inner, outer, app, Root("base").add(Output("keys").value(all)))
+          .save(out.path());
+    };
+    save(List{"a", "b"});
+    BOOST_CHECK_EXCEPTION(save(List{"a"}), Error, [](const Error& error) {
+      return std::string(error.what()).contains("module.m.module.m.t_a.a");
+    });
+  }
+}
+
 BOOST_AUTO_TEST_CASE(the_output_of_each_example_can_be_saved_twice) {
   std::size_t count = 0;
   for (const fs::directory_entry& entry :

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/features/check/module/source_address.hpp>
 #include <tfpp/impl/tools/projects/save/exchanged_blocks.hpp>
 #include <tfpp/impl/tools/projects/save/project_version.hpp>
 #include <tfpp/impl/tools/projects/save/unchanged_blocks.hpp>
@@ -11,6 +12,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 
 namespace tfpp::detail {
@@ -64,7 +66,8 @@ class ProjectChange {
     if (!last || !next) return;
     const UnchangedBlocks blocks(
         last.partial(), next.partial(),
-        {!other_changes_.empty(), changed_roots_.size() > changed_roots_.count(root)},
+        {!other_changes_.empty(), changed_roots_.size() > changed_roots_.count(root),
+         [&](const BlockView& call) { return may_see_other_roots(root, call); }},
         std::move(named));
     before_.leave_out(root, blocks.in_before());
     after_.leave_out(root, blocks.in_after());
@@ -110,6 +113,23 @@ class ProjectChange {
   }
 
  private:
+  /// Returns whether the module that `call` in the folder `from` calls, or one below it, may read
+  /// another root. A save reads no remote module.
+  bool may_see_other_roots(const std::string& from, const BlockView& call) {
+    const std::string_view source = text_in(call.argument("source"));
+    if (source.contains("${")) return true;
+    if (!is_local_source(source)) return !is_remote_source(source);
+    const auto [known, is_new] = sees_other_roots_.try_emplace(called_folder(from, source), true);
+    if (!is_new) return known->second;
+    const LoadedDirectory& module = after_.files().load(known->first);
+    return known->second = !module || std::ranges::any_of(
+                                          module.partial().blocks(), [&](const BlockView& block) {
+                                            return UnchangedBlocks::may_read_other_roots(block) ||
+                                                   (block.row() == grammar::module_block &&
+                                                    may_see_other_roots(known->first, block));
+                                          });
+  }
+
   void note_changes(const FileContents& own, const FileContents& other, const FileContents& next) {
     for (const auto& [path, content] : own) {
       const auto same = other.find(path);
@@ -191,6 +211,8 @@ class ProjectChange {
   std::set<std::string> other_changes_{};
   ByRoot<std::set<std::string>> compared_{};
   std::map<std::string, std::string> damaged_{};
+  /// The results of `may_see_other_roots`, by the folder of the module.
+  std::map<std::string, bool> sees_other_roots_{};
 };
 
 }  // namespace tfpp::detail

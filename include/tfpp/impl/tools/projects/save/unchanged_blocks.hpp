@@ -4,9 +4,11 @@
 #include <tfpp/api/document/view/references.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/impl/features/rewrite/same_spelling.hpp>
+#include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/tools/moves/inventory.hpp>
 
 #include <cstddef>
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -28,14 +30,22 @@ class UnchangedBlocks {
     /// Any file that is not the configuration of another root.
     bool has_other_files = false;
     bool has_other_roots = false;
+    /// Returns whether the module of a call may see a change of another root.
+    std::function<bool(const BlockView&)> may_see_other_roots{};
   };
+
+  /// Returns whether a block itself may read the outputs or the files of another root.
+  static bool may_read_other_roots(const BlockView& block) {
+    return (block.row() == grammar::data_block && reads_root_outputs(block.label(0))) ||
+           node_of(block).may_hold_text("file");
+  }
 
   /// @param named The addresses of blocks that are never left out.
   UnchangedBlocks(const Document& before, const Document& after, Outside outside,
                   std::set<std::string> named)
       : before_(before),
         after_(after),
-        outside_(outside),
+        outside_(std::move(outside)),
         olds_(before.blocks()),
         news_(after.blocks()),
         in_before_(olds_.size()),
@@ -156,8 +166,11 @@ class UnchangedBlocks {
     if (!spells_same_item(node_of(old), node_of(now))) return true;
     if (kind == AddressKind::variable) return outside_.has_other_files;
     for (const BlockReference& read : references_from(now)) add_reader(read.to, address);
-    return ((kind == AddressKind::module || kind == AddressKind::data) && has_outside_changes()) ||
-           may_read_changed_file(now);
+    if (kind != AddressKind::module && kind != AddressKind::data) return may_read_changed_file(now);
+    return outside_.has_other_files ||
+           (outside_.has_other_roots &&
+            (may_read_other_roots(now) ||
+             (kind == AddressKind::module && outside_.may_see_other_roots(now))));
   }
 
   void add_reader(const std::string& read, const std::string& address) {
