@@ -9,8 +9,8 @@ use_newest_toolchain() {
       echo 'install micromamba to get the newest g++, Boost and CMake'
       return 77
     fi
-    micromamba create -y -q -p "$prefix" -c conda-forge gxx libboost-devel cmake cli11 gtest doctest \
-      re2 yaml openssl zlib libutf8proc || return
+    micromamba create -y -q -p "$prefix" -c conda-forge --file scripts/setup/conda-packages.txt &&
+      micromamba install -y -q -p "$prefix" -c conda-forge gtest doctest || return
   fi
   export PATH=$prefix/bin:$PATH CMAKE_PREFIX_PATH=$prefix CPLUS_INCLUDE_PATH=$prefix/include CXX=g++
   printf '%s, Boost %s, %s\n' "$(g++ --version | head -n 1)" \

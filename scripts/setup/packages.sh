@@ -2,7 +2,7 @@
 # shellcheck shell=bash
 # Finds and installs missing Debian packages. Sourced by `dev` and `.ci/run`.
 #   want PROGRAM PACKAGE; want_header HEADER PACKAGE; want_boost; want_functions;
-#   want_command_line; want_version PROGRAM PACKAGE OLDEST; install_missing
+#   want_command_line; want_compiler; want_version PROGRAM PACKAGE OLDEST; install_missing
 missing_packages=()
 too_old=()
 
@@ -30,8 +30,26 @@ want_version() {
     too_old+=("$1 $3 or newer, but this machine has $found")
 }
 
+# The compiler that CMake would choose, and that `./dev demo` uses.
+compiler() {
+  # shellcheck disable=SC2086 # CXX may have options.
+  ${CXX:-g++} "$@"
+}
+
+want_compiler() {
+  local program=${CXX:-g++}
+  program=${program%% *}
+  if [[ -n ${CXX:-} ]] && ! command -v "$program" >/dev/null; then
+    too_old+=("a compiler, but CXX names $program, which does not exist")
+  elif [[ $(compiler --version 2>/dev/null) == *clang* ]]; then
+    want_version "$program" clang-22 22.0
+  elif [[ -z ${CXX:-} || $("$program" --version) == *'Free Software'* ]]; then
+    want_version "$program" g++ 16.0
+  fi
+}
+
 want_header() {
-  g++ -x c++ -E - <<<"#include <$1>" >/dev/null 2>&1 || missing_packages+=("$2")
+  compiler -x c++ -E - <<<"#include <$1>" >/dev/null 2>&1 || missing_packages+=("$2")
 }
 
 # Trusts a Boost location that the user has set. Otherwise asks the compiler, which also finds
@@ -42,7 +60,7 @@ boost_works() {
   while IFS= read -r -d : prefix; do
     [[ -z $prefix ]] || ! compgen -G "$prefix/include/boost*" >/dev/null || return 0
   done <<<"${CMAKE_PREFIX_PATH:-}:"
-  g++ -x c++ - -o /dev/null -lboost_json -lboost_unit_test_framework 2>/dev/null <<'EOF'
+  compiler -x c++ - -o /dev/null -lboost_json -lboost_unit_test_framework 2>/dev/null <<'EOF'
 #include <boost/version.hpp>
 #if BOOST_VERSION < 108100
 #error too old
@@ -131,7 +149,7 @@ install_missing() {
   fi
   if ((${#too_old[@]} > 0)); then
     printf 'tfpp needs %s.\n' "${too_old[@]}" >&2
-    echo 'Install a newer release, and put it first on PATH.' >&2
+    echo 'Install a newer release, and put it first on PATH. docs/installing.md says how.' >&2
     return 1
   fi
   ((${#missing_packages[@]} > 0)) || return 0
@@ -167,6 +185,11 @@ install_missing() {
   if ! quietly as_root env DEBIAN_FRONTEND=noninteractive \
     apt-get "${wait[@]}" install -y -qq --no-install-recommends "${keep[@]}" "${packages[@]}"; then
     printf 'Please run: apt-get install %s\n' "${packages[*]}" >&2
+    return 1
+  fi
+  if [[ " ${missing_packages[*]} " == *' boost '* ]] && ! boost_works; then
+    printf '%s\n' "Debian's Boost is installed, but ${CXX:-g++} cannot use it. If that compiler is from conda-forge," \
+      'get the libraries there too, as docs/installing.md describes.' >&2
     return 1
   fi
   missing_packages=()

@@ -39,7 +39,20 @@ on_a_mac() {
 }
 refused 'xcode-select --install.*install valgrind.*: brew install ninja boost re2$' on_a_mac
 (want_version new_compiler g++ 12.0 && install_missing)
+old_clang() { echo 'Debian clang version 14.0.6'; }
+new_clang() { echo 'Debian clang version 22.1.0 (1)'; }
+CXX=old_clang refused 'needs old_clang 22.0 or newer.*docs/installing.md' want_compiler
+CXX=no_compiler refused 'CXX names no_compiler' want_compiler
+(CXX=new_clang want_compiler && install_missing)
+with_unusable_boost() {
+  as_root() { true; }
+  boost_package_version() { echo 1.81; }
+  boost_works() { false; }
+  want_boost
+}
+refused 'Boost is installed, but .* cannot use it' with_unusable_boost
 
+unset CXX
 g++() { false; }
 unset BOOST_ROOT Boost_ROOT Boost_DIR
 folder=$(mktemp -d)
