@@ -15,7 +15,9 @@ set(library_dir ${CMAKE_INSTALL_LIBDIR}/tfpp/${PROJECT_VERSION})
 install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} RENAME copyright)
 # Some messages name a page of the manual.
 if(EXISTS ${PROJECT_SOURCE_DIR}/docs/troubleshooting.md)
-  install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DOCDIR} FILES_MATCHING PATTERN "*.md")
+  install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DOCDIR} FILES_MATCHING PATTERN "*.md"
+    PATTERN architecture EXCLUDE PATTERN contributing EXCLUDE)
+  install(FILES README.md CHANGELOG.md SECURITY.md DESTINATION ${CMAKE_INSTALL_DOCDIR} OPTIONAL)
 endif()
 
 # Two export files, so that `find_package(tfpp COMPONENTS core)` need not look at Boost.
@@ -143,9 +145,9 @@ if(PROJECT_IS_TOP_LEVEL)
     set(boost_suffix ${Boost_VERSION_MAJOR}.${Boost_VERSION_MINOR}-dev)
     set(CPACK_DEBIAN_PACKAGE_DEPENDS libboost-json${boost_suffix})
     # These serve tfpp::functions and a project from `tfpp init`. The packages of two Boost versions
-    # conflict, so Boost.Test has a version too.
+    # conflict, so Boost.Test has a version too. Debian's compiler and CMake are too old to recommend.
     string(JOIN ", " CPACK_DEBIAN_PACKAGE_RECOMMENDS libre2-dev libyaml-dev libssl-dev zlib1g-dev libutf8proc-dev
-      libboost-test${boost_suffix} "g++ | c++-compiler" cmake make ninja-build git)
+      libboost-test${boost_suffix} make ninja-build git)
   endif()
   include(CPack)
 endif()

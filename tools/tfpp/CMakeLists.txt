@@ -49,6 +49,14 @@ target_link_libraries(tfpp_command
 if(NOT WIN32)
   target_link_libraries(tfpp_command PRIVATE tfpp_run_program)
 endif()
+# The compiler is usually newer than the standard library of the system that runs the command.
+include(CheckLinkerFlag)
+if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
+  check_linker_flag(CXX "-static-libstdc++;-static-libgcc" TFPP_HAS_STATIC_RUNTIME)
+  if(TFPP_HAS_STATIC_RUNTIME)
+    target_link_options(tfpp_command PRIVATE -static-libstdc++ -static-libgcc)
+  endif()
+endif()
 # The library does the work. Optimizing the code that parses options would only slow the build.
 if(CMAKE_CXX_FLAGS_RELEASE MATCHES "-O3")
   target_compile_options(tfpp_command PRIVATE $<$<CONFIG:Release>:-Og>)

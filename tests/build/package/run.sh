@@ -74,12 +74,23 @@ packs_for_debian() {
     diff <(files_in "$work/command") <(files_in "$root/usr")
 }
 
+# apt accepts the package with the distribution's own standard library, so the command must start with that.
+starts_with_debians_runtime() {
+  mkdir "$work/runtime" && cd "$work/runtime" || return
+  apt-get download libstdc++6 libgcc-s1 || { echo 'run apt-get update' && return 77; }
+  for package in ./*.deb; do dpkg-deb --extract "$package" . || return; done
+  echo 'variable "a" {' >main.tf
+  local found
+  found=$(LD_PRELOAD=$(find "$PWD" -name libstdc++.so.6 -o -name libgcc_s.so.1 | paste -sd:) "$work/root/usr/bin/tfpp" check . 2>&1)
+  [[ $found == *main.tf:1* ]] || { echo "$found" && return 1; }
+}
+
 # The package must recommend what a project from `tfpp init` needs, with the Boost that it depends on.
 recommends_the_tools() {
   local boost recommended package
   boost=$(dpkg-deb --field "$work"/deb/tfpp_*.deb Depends | grep -o 'libboost-json[0-9.]*-dev') || return
   recommended=$(dpkg-deb --field "$work"/deb/tfpp_*.deb Recommends) || return
-  for package in "${boost/json/test}" g++ cmake make ninja-build git; do
+  for package in "${boost/json/test}" make ninja-build git; do
     [[ " ${recommended//,/} " == *" $package "* ]] || { echo "$package is not in: $recommended" && return 1; }
   done
 }
@@ -139,6 +150,7 @@ try 'the installed libraries' prebuilt/run.sh "$work/command"
 try 'an exported library that links tfpp' exported/run.sh "$work/command"
 try 'tfpp::functions' functions/run.sh "$work/command"
 try 'the Debian package' packs_for_debian
+try "its command with Debian's standard library" starts_with_debians_runtime
 try 'what that package recommends' recommends_the_tools
 try 'docs/first-project.md with that package' ./start.sh "$work/root/usr"
 try 'a new project on a machine that lacks something' ./cloned.sh "$work/command"
