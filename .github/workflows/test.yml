@@ -18,7 +18,7 @@ jobs:
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends pipx
       - run: PIPX_BIN_DIR=/usr/local/bin pipx install 'cmake>=4.4'
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: ./dev format --check
       - run: ./dev demo
