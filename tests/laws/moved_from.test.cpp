@@ -20,9 +20,9 @@ using tfpp_test::Log;
 // NOLINTBEGIN(bugprone-use-after-move,clang-analyzer-cplusplus.Move): that is what is tested.
 
 /// Makes `call` with `x`, if the class of `x` has that call.
-#define TFPP_TRY(...)                           \
-  if constexpr (requires { __VA_ARGS__; }) {    \
-    log(#__VA_ARGS__);                          \
+#define TFPP_TRY(...)                                            \
+  if constexpr (requires { __VA_ARGS__; }) {                     \
+    log(#__VA_ARGS__);                                           \
     tfpp_test::returns([&] { static_cast<void>(__VA_ARGS__); }); \
   }
 
@@ -83,7 +83,9 @@ void judge(const Use& use, const Objects&... makers) {
 
 #define TFPP_NEW(...) [&] { return __VA_ARGS__; }
 
-Document sample() { return Document().add(Variable("a").default_(1), Resource("terraform_data", "a")); }
+Document sample() {
+  return Document().add(Variable("a").default_(1), Resource("terraform_data", "a"));
+}
 
 BOOST_AUTO_TEST_SUITE(law_of_returning)
 
@@ -97,7 +99,8 @@ BOOST_AUTO_TEST_CASE(a_moved_from_block_returns_or_throws) {
         TFPP_NEW(Resource("t", "a")), TFPP_NEW(Terraform()), TFPP_NEW(Variable("a")));
   judge([](auto& x) { static_cast<void>(to_json(TestFile().add(x))); }, TFPP_NEW(MockProvider("t")),
         TFPP_NEW(OverrideData(data("t", "a"))), TFPP_NEW(OverrideModule(module("a"))),
-        TFPP_NEW(OverrideResource(target)), TFPP_NEW(Run("a")), TFPP_NEW(Test()), TFPP_NEW(Variables()));
+        TFPP_NEW(OverrideResource(target)), TFPP_NEW(Run("a")), TFPP_NEW(Test()),
+        TFPP_NEW(Variables()));
   judge([](auto&) {}, TFPP_NEW(ActionTrigger()), TFPP_NEW(Body()), TFPP_NEW(Cloud()),
         TFPP_NEW(Connection()), TFPP_NEW(Dynamic("a")), TFPP_NEW(Encryption()),
         TFPP_NEW(EncryptionMethod("t", "a")), TFPP_NEW(EncryptionTarget()),
@@ -110,9 +113,11 @@ BOOST_AUTO_TEST_CASE(a_moved_from_block_returns_or_throws) {
 BOOST_AUTO_TEST_CASE(a_moved_from_value_returns_or_throws) {
   judge([](auto& x) { static_cast<void>(to_json(Document().add(Locals().set("a", x)))); },
         TFPP_NEW(var("a")), TFPP_NEW(Value(1)), TFPP_NEW(Literal(1)), TFPP_NEW(Object{{"a", 1}}),
-        TFPP_NEW(List{1}), TFPP_NEW(JsonValue(1)), TFPP_NEW(sample().at("var.a").argument("default")));
-  judge([](auto&) {}, TFPP_NEW(parse_type("list(string)").type()), TFPP_NEW(parse_type("list(string)")),
-        TFPP_NEW(parse_expression("a + 1")), TFPP_NEW(Identifiers()), TFPP_NEW(sample().at("var.a")),
+        TFPP_NEW(List{1}), TFPP_NEW(JsonValue(1)),
+        TFPP_NEW(sample().at("var.a").argument("default")));
+  judge([](auto&) {}, TFPP_NEW(parse_type("list(string)").type()),
+        TFPP_NEW(parse_type("list(string)")), TFPP_NEW(parse_expression("a + 1")),
+        TFPP_NEW(Identifiers()), TFPP_NEW(sample().at("var.a")),
         TFPP_NEW(EvaluatedValue::string("a")), TFPP_NEW(EvaluatedType::string()));
 }
 
@@ -123,7 +128,8 @@ BOOST_AUTO_TEST_CASE(a_moved_from_file_or_project_returns_or_throws) {
         TFPP_NEW(QueryFile()));
   judge([&](auto& x) { Project().add(x).save(folder.path() / "a"); },
         TFPP_NEW(Root("a").add(sample())), TFPP_NEW(LocalModule("m").add(sample())));
-  judge([&](auto& x) { x.save(folder.path() / "b"); }, TFPP_NEW(Project().add(Root("a").add(sample()))));
+  judge([&](auto& x) { x.save(folder.path() / "b"); },
+        TFPP_NEW(Project().add(Root("a").add(sample()))));
   judge([](auto&) {}, TFPP_NEW(TemporaryDirectory()));
 }
 
@@ -132,18 +138,23 @@ BOOST_AUTO_TEST_CASE(a_moved_from_result_returns_or_throws) {
   sample().save(folder.path() / "main.tf.json");
   VariableValues{{"a", 2}}.save(folder.path() / "a.tfvars.json");
   judge([](auto& x) { static_cast<void>(has_resource(x, "terraform_data.a")); },
-        TFPP_NEW(load(to_json(sample()))), TFPP_NEW(load_directory(folder.path())),
+        TFPP_NEW(load(to_json(sample()))), TFPP_NEW(load_directory(folder.path())));
+  judge([](auto& x) { static_cast<void>(creates(x, "terraform_data.a")); },
         TFPP_NEW(plan_offline(sample())));
   judge([](auto& x) { static_cast<void>(check(sample(), {.schemas = &x})); }, TFPP_NEW(Schemas()));
   judge([](auto& x) { static_cast<void>(plan_offline(sample(), {.mocks = x})); },
         TFPP_NEW(Mocks().resource("terraform_data.a", {{"id", "x"}})));
   judge([](auto& x) { static_cast<void>(has_resource(sample(), "terraform_data.a", x)); },
         TFPP_NEW(with("input", 1)));
-  judge([](auto& x) { static_cast<void>(has_resource(sample(), "terraform_data.a", with("input", x))); },
-        TFPP_NEW(Matcher(1)));
-  judge([](auto& x) { static_cast<void>(all(sample(), x, with("input", 1))); }, TFPP_NEW(resources()));
-  judge([](auto&) {}, TFPP_NEW(load_value(folder.path() / "a.tfvars.json")), TFPP_NEW(check(sample())),
-        TFPP_NEW(diff(sample(), Document())), TFPP_NEW(verify(sample())),
+  judge(
+      [](auto& x) {
+        static_cast<void>(has_resource(sample(), "terraform_data.a", with("input", x)));
+      },
+      TFPP_NEW(Matcher(1)));
+  judge([](auto& x) { static_cast<void>(all(sample(), x, with("input", 1))); },
+        TFPP_NEW(resources()));
+  judge([](auto&) {}, TFPP_NEW(load_value(folder.path() / "a.tfvars.json")),
+        TFPP_NEW(check(sample())), TFPP_NEW(diff(sample(), Document())), TFPP_NEW(verify(sample())),
         TFPP_NEW(load_schemas(folder.path() / "main.tf.json")),
         TFPP_NEW(has_resource(sample(), "terraform_data.a")),
         TFPP_NEW(plan_offline(Project().add(Root("a").add(sample())))));

@@ -65,7 +65,13 @@ Document without_record(Document document) {
 void expect_same_results(const Document& document, const CheckOptions& options = {}) {
   const Document plain = without_record(document);
   BOOST_TEST(written(document) == written(plain));
-  BOOST_TEST(check(document, options).text() == check(plain, options).text());
+  // The lines differ, because the copy is checked in the layout that `save` writes.
+  const auto findings = [&](const Document& checked) {
+    std::string out;
+    for (const Diagnostic& one : check(checked, options)) out += one.summary + one.address + '\n';
+    return out;
+  };
+  BOOST_TEST(findings(document) == findings(plain));
 }
 
 using Edit = std::pair<const char*, std::function<void(Document&)>>;

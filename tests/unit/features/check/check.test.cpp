@@ -132,7 +132,8 @@ BOOST_AUTO_TEST_CASE(an_edited_document_is_checked_as_it_would_be_written) {
   loaded->erase("var.x");
   const Diagnostics found = tfpp::check(*loaded);
   BOOST_REQUIRE(found.size() == 1U);
-  BOOST_TEST(found[0].range.start.line == 2U);
+  BOOST_TEST(found[0].range.start.offset == to_json(*loaded).find("var.x"));
+  BOOST_TEST(found[0].range.start.line == 4U);
   loaded->add(Output("p").value(var("y")));
   const Diagnostics more = tfpp::check(*loaded);
   BOOST_REQUIRE(more.size() == 2U);

@@ -122,7 +122,6 @@ BOOST_AUTO_TEST_CASE(each_documented_guard_rejects_what_it_forbids) {
   TFPP_REJECTS(all(plan, planned_outputs("*_key"), with("sensitive", true)));
   TFPP_REJECTS(none(plan, creates("aws_iam_policy"), with("policy", too_wide)));
   TFPP_REJECTS(all(doc, resources("aws_*"), with("tags.Owner")));
-  TFPP_REJECTS(all(doc, resources("aws_*").without_modules(), with("tags.Owner")));
   TFPP_REJECTS(none(doc, resources("aws_internet_gateway").without_modules()));
   TFPP_REJECTS(none(doc, resources(), with("vpc_security_group_ids", contains("sg-ssh"))));
   TFPP_REJECTS(

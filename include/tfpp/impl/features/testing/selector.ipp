@@ -39,6 +39,7 @@ TFPP_INLINE bool Selector::selects(std::string_view block_type, std::string_view
 }
 
 TFPP_INLINE std::string Selector::problem() const {
+  if (parts_.empty()) detail::fail({"cannot use a moved-from selector"});
   detail::SimilarNames similar(type_);
   for (const detail::FileRow& file : detail::file_rows)
     for (const grammar::NestedBlock& nested : file.row->blocks) similar.consider(nested.type->name);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/api/tools/predicates/plans.hpp>
+#include <tfpp/impl/compare/secrets/secret_templates.hpp>
 #include <tfpp/impl/features/testing/block_search.hpp>
 #include <tfpp/impl/features/testing/subject_secrets.hpp>
 #include <tfpp/impl/tools/plans/plan_origin.hpp>
@@ -46,7 +47,11 @@ class PlanSecrets {
       SubjectSecrets::Files files{{&static_cast<const Document&>(values), ""}};
       for (const Document& file : origin.files)
         files.emplace_back(&file, DocumentAccess::source(file).name);
-      texts = SubjectSecrets(files).texts;
+      SecretTemplates templates;
+      const auto sources = [&](const std::string& path) {
+        return SecretSources{templates.test_for(path)};
+      };
+      texts = SubjectSecrets(files, sources).texts;
     }
 
     SecretFilter texts{};
