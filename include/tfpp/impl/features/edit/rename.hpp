@@ -65,9 +65,12 @@ class Renamer {
                            !FileName(DocumentAccess::source(document_).name).is_override();
     const std::string successor = is_move ? earlier_successor() : std::string();
     reference_ = from_.reference();
-    const auto replace = [this](std::string_view text, TextRole role,
-                                std::span<const std::string_view> names) {
-      return replacement(text, role, names);
+    bool has_replaced = false;
+    const auto replace = [&](std::string_view text, TextRole role,
+                             std::span<const std::string_view> names) {
+      std::optional<std::string> out = replacement(text, role, names);
+      has_replaced = has_replaced || out;
+      return out;
     };
     editor.rebuild([&](BlockRef block, std::uint32_t entry, Tape& tape) {
       if (!successor.empty() && block.row() == grammar::moved_block)
@@ -82,7 +85,13 @@ class Renamer {
           names.new_argument = last_name(to_);
         }
       }
+      has_replaced = false;
       BlockRewriter(tape, replace).write(block, names);
+      // The copy may have other bytes, which an edit in progress would take for a change.
+      if (entry != entry_ && !has_replaced) {
+        tape.truncate(at);
+        return DocumentEditor::Fate::kept;
+      }
       if (entry == entry_ && !from_.identity.empty()) set_alias(tape, at);
       return DocumentEditor::Fate::rewritten;
     });
