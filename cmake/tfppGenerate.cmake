@@ -5,8 +5,8 @@
 # The function runs with these policies, whichever version the calling project asks for.
 cmake_policy(VERSION 4.4)
 
-# tfpp_add_generator_library(): defines tfpp_generator_code, which the tfpp tool links too.
-function(tfpp_add_generator_library)
+# tfpp_add_class_writer(): defines tfpp_generator_code, which the tfpp tool links too.
+function(tfpp_add_class_writer)
   get_property(folder GLOBAL PROPERTY TFPP_SOURCE_FOLDER)
   tfpp_sources(sources ${folder} generator)
   add_library(tfpp_generator_code INTERFACE)
@@ -46,7 +46,7 @@ function(tfpp_find_generator variable)
     set(generator tfpp_generator)
     if(NOT TARGET tfpp_generator)
       get_property(folder GLOBAL PROPERTY TFPP_SOURCE_FOLDER)
-      tfpp_add_generator_library()
+      tfpp_add_class_writer()
       add_executable(tfpp_generator EXCLUDE_FROM_ALL ${folder}/generate/main.cpp)
       target_link_libraries(tfpp_generator PRIVATE tfpp_generator_code)
       if(NOT WIN32)

@@ -30,7 +30,7 @@ std::string_view embedded_template(std::string_view name) {
 }
 ]])
 
-tfpp_add_generator_library()
+tfpp_add_class_writer()
 add_executable(tfpp_command
   annotations.cpp check_command.cpp compared_side.cpp convert_command.cpp diff_command.cpp diff_report.cpp
   directories.cpp documentation.cpp explain_command.cpp file_tree.cpp files.cpp format_command.cpp generate_command.cpp
