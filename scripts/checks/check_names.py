@@ -37,7 +37,8 @@ class Sources:
         files += [*root.glob("CMakeLists.txt"), *root.glob("dev")]
         self.paths = ["/" + path.relative_to(root).as_posix() for path in files]
         # The folders in built_in/ have the names of those that users generate, such as data/.
-        own = (path.name for path in root.glob("include/tfpp/**") if path.parent.name != "built_in")
+        own = {path.name for path in root.glob("include/tfpp/**")}
+        own -= {path.name for path in root.glob("include/tfpp/api/**/built_in/*")}
         self.folders = {"tfpp", *FOLDERS, *own}
         self.words = [set(WORD.findall(COMMENT.sub("", path.read_text(encoding="utf-8", errors="replace"))))
                       for path in files if path.suffix not in (".md", ".json", ".tf")]
