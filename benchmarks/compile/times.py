@@ -43,10 +43,10 @@ def measure_readme(scratch: Path) -> None:
     readme = (ROOT / "README.md").read_text("utf-8")
     program, header, main, test, renderer = re.findall(r"^```cpp\n(.*?)^```$", readme, re.M | re.S)
     (scratch / "stack.hpp").write_text(header, "utf-8")
-    start = "#define BOOST_TEST_MODULE stack\n#include <boost/json/src.hpp>\n"
+    start = "#define BOOST_TEST_DYN_LINK\n#define BOOST_TEST_MODULE stack\n"
     measure_header_only(scratch, "program", program)
     measure_header_only(scratch, "renderer", renderer, "-lboost_json")
-    measure_header_only(scratch, "test", start + test.replace("test/unit_test", "test/included/unit_test"))
+    measure_header_only(scratch, "test", start + test, "-lboost_json", "-lboost_unit_test_framework")
     lists = re.findall(r"^```cmake\n(.*?)^```$", readme, re.M | re.S)[0].replace("(tfpp)", f'("{ROOT}" tfpp)')
     (scratch / "main.cpp").write_text(main, "utf-8")
     (scratch / "stack.test.cpp").write_text(test, "utf-8")
