@@ -25,13 +25,14 @@ if [[ ${TFPP_TEST_EXHAUSTIVE:-} == 1 ]]; then
 else
   cat >CMakeLists.txt <<END
 find_package(Boost CONFIG REQUIRED json)
-add_library(prebuilt INTERFACE)
-add_library(tfpp::compiled_library ALIAS prebuilt)
-target_include_directories(prebuilt INTERFACE include)
-target_compile_features(prebuilt INTERFACE cxx_std_23)
-target_compile_definitions(prebuilt INTERFACE TFPP_SEPARATE_COMPILATION)
-target_link_libraries(prebuilt INTERFACE "$library" Boost::json)
-add_library(tfpp::compiled ALIAS prebuilt)
+add_library(tfpp_compiled_library INTERFACE)
+add_library(tfpp::compiled_library ALIAS tfpp_compiled_library)
+target_include_directories(tfpp_compiled_library INTERFACE include)
+target_compile_features(tfpp_compiled_library INTERFACE cxx_std_23)
+target_compile_definitions(tfpp_compiled_library INTERFACE TFPP_SEPARATE_COMPILATION)
+target_link_libraries(tfpp_compiled_library INTERFACE "$library" Boost::json)
+add_library(tfpp::compiled ALIAS tfpp_compiled_library)
+add_library(tfpp::installed_libtfpp_compiled ALIAS tfpp_compiled_library)
 include(cmake/tfppPrograms.cmake)
 END
 fi
