@@ -14,9 +14,9 @@
 #include <tfpp/tfpp.hpp>
 
 #include <cstdio>
-#include <cstdlib>
 #include <ctime>
 #include <filesystem>
+#include <iostream>
 #include <map>
 #include <print>
 #include <set>
@@ -120,7 +120,7 @@ const char* outcome(const auto& verdict) {
 void run(const fs::path& tree, int copies) {
   using namespace tfpp::testing;
   const TemporaryDirectory temporary;
-  const fs::path out = temporary.path();
+  const fs::path& out = temporary.path();
   std::map<fs::path, fs::path> sources;
   for (const fs::path& file : list_files(tree))
     for (int i = 0; i < copies; ++i) {
@@ -164,10 +164,10 @@ void run(const fs::path& tree, int copies) {
 }  // namespace
 
 int main(int argc, char** argv) try {
-  const int copies = argc == 3 ? std::atoi(argv[2]) : 0;
+  const int copies = argc == 3 ? std::stoi(argv[2]) : 0;
   if (copies < 1) throw std::invalid_argument("usage: project_tree DIRECTORY COPIES");
   run(argv[1], copies);
 } catch (const std::exception& error) {
-  std::fprintf(stderr, "%s\n", error.what());
+  std::cerr << error.what() << '\n';
   return 1;
 }

@@ -11,6 +11,7 @@
 #include <tfpp/impl/base/text/lines.hpp>
 #include <tfpp/impl/features/check/held_files.hpp>
 #include <tfpp/impl/features/check/module/call_graph.hpp>
+#include <tfpp/impl/features/check/module/folders.hpp>
 #include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/tools/projects/folder_reader.hpp>

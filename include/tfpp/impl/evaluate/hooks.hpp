@@ -5,6 +5,7 @@
 #include <tfpp/api/language/grammar/feature_versions.hpp>
 #include <tfpp/api/language/grammar/types.hpp>
 #include <tfpp/api/language/syntax/tree.hpp>
+#include <tfpp/grammar.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 
 #include <cstddef>

@@ -39,7 +39,7 @@ inline bool takes_expression(std::string_view setting) {
                                            "shared_credentials_files",
                                            "state_tags",
                                            "workspaces"};
-  return std::find(std::begin(settings), std::end(settings), setting) != std::end(settings);
+  return std::ranges::find(settings, setting) != std::end(settings);
 }
 
 /// Appends `value` as a string of the native syntax that holds no template.

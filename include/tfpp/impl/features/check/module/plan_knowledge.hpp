@@ -115,8 +115,8 @@ class PlanKnowledge {
       return text.find_first_not_of("0123456789+-.eEpPInfi") == std::string_view::npos;
     if (!type.is(EvaluatedKind::boolean)) return true;
     constexpr std::string_view spellings[] = {"true", "false", "1", "0"};
-    return std::any_of(std::begin(spellings), std::end(spellings),
-                       [&](std::string_view spelling) { return spelling.contains(text); });
+    return std::ranges::any_of(spellings,
+                               [&](std::string_view spelling) { return spelling.contains(text); });
   }
 
   ModuleScope& scope_;
