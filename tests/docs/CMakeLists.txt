@@ -53,8 +53,8 @@ foreach(page IN LISTS pages)
   endif()
   file(STRINGS ${page} includes REGEX "^#include")
   cmake_path(GET page STEM name)
-  # typed-classes.md needs a project; package/generate/run.sh follows it. from-settings.md shows an example.
-  if(includes AND NOT name MATCHES "^(typed-classes|from-settings)$")
+  # typed-classes.md needs a project; package/generate/run.sh follows it.
+  if(includes AND NOT name STREQUAL "typed-classes")
     add_test(NAME docs/${name} CONFIGURATIONS docs
       COMMAND ${programs} ${page} ${compile} -- ${recorder} ${archives} ${link})
     set_tests_properties(docs/${name} PROPERTIES ENVIRONMENT TFPP_RECORDS=${records} FIXTURES_SETUP records
