@@ -60,20 +60,21 @@ inline Seconds add_to_scope(int count, bool is_list_first) {
   });
 }
 
+/// The bars are two to three times the unoptimized ratios, so they only catch a slowdown.
 inline Comparisons loop_comparisons() {
   const auto fill_object = [] {
     tfpp::Object object;
     return time_loop([&](const std::string& name) { object.set(name, 1); });
   };
   return {
-      {"loop/merge", [] { return merge_members(tfpp::Object()); }, fill_object, 150},
+      {"loop/merge", [] { return merge_members(tfpp::Object()); }, fill_object, 250},
       {"loop/merge_into_expression", [] { return merge_members(tfpp::var("tags")); }, fill_object,
-       1'500},
-      {"loop/set_in", set_in_values, fill_object, 400},
-      {"loop/edit_locals", edit_locals, fill_object, 800},
-      {"loop/depends_on", add_dependencies, fill_object, 50},
+       2'200},
+      {"loop/set_in", set_in_values, fill_object, 750},
+      {"loop/edit_locals", edit_locals, fill_object, 2'500},
+      {"loop/depends_on", add_dependencies, fill_object, 15},
       {"loop/scope_in_reverse", [] { return add_to_scope(500, true); },
-       [] { return add_to_scope(500, false); }, 50},
+       [] { return add_to_scope(500, false); }, 30},
   };
 }
 
