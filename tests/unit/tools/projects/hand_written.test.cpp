@@ -167,7 +167,7 @@ BOOST_AUTO_TEST_CASE(a_project_has_the_verdicts_of_its_saved_roots, *tfpp_test::
     earlier.save(repo.out);
     const Diagnostics found = check(project);
     const Plan plan = plan_offline(project).at("app");
-    const bool has_deepest = static_cast<bool>(has_resource(project, "t_c"));
+    const bool has_deepest = has_resource(project, "t_c").passed();
     project.save(repo.out, tfpp_test::accepting_all());
     const LoadedDirectory saved = load_directory(repo.out / "app");
     const Plan expected = plan_offline(saved);
@@ -178,7 +178,7 @@ BOOST_AUTO_TEST_CASE(a_project_has_the_verdicts_of_its_saved_roots, *tfpp_test::
     // A generated module that nothing calls is checked and tested by itself.
     if (!saved->find("module.m")) continue;
     BOOST_TEST((findings_in(found) == findings_in(check(saved))), found);
-    BOOST_TEST(has_deepest == static_cast<bool>(has_resource(saved, "t_c")));
+    BOOST_TEST(has_deepest == has_resource(saved, "t_c").passed());
   }
   BOOST_TEST(planned >= 4 * tfpp_test::test_rounds());
 }
