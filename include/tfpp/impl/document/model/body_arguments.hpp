@@ -191,13 +191,15 @@ inline void extend_list(BodyStorage& body, const Name& name,
       added = Value(ExtendedList{{}, elements, check});
       append_checked_argument(checked, body.row(), Access::key(name), name.is_listed(), added, 0);
     });
+    // Only a flat list can grow by copying bytes, and that would drop the new comments.
     if (before.depth() != 1 || !before.is_list() || before.is_verbatim() ||
         !comments_of(added).empty())
       return set(ExtendedList{before, {added}, nullptr});
     // The earlier elements are neither encoded nor checked again.
     for (const ValueRef element : node_of(added).elements()) list.append(element);
     finish_compound(list, 0, 1);
-    return store_argument(body, name, Stored{list.cursor<ValueRef>()}, no_location, true);
+    return store_argument(body, name, Stored{list.cursor<ValueRef>()}, no_location,
+                          /*is_checked=*/true);
   }
   // A single expression, the usual case, needs no flattening.
   const Expr* const only = elements.size() == 1 ? elements.begin()->as_expr() : nullptr;

@@ -36,7 +36,7 @@ inline bool may_yield_object(const ValueReader& value) {
   if (!value.is_expr()) return false;
   const Expr expression = unwrapped(value);
   if (expression.view().is_template) return false;
-  // A loop of merges makes this call too long to parse once more.
+  // After a loop of merges the call is long, so avoid parsing it.
   if (expression.view().precedence == Precedence::primary &&
       expression.view().text.starts_with("merge("))
     return true;
@@ -80,6 +80,7 @@ inline Object merged_members(const ValueReader& before, const ValueReader& added
       set_member(merged, node_of(member.key).is_filled_content() ? member : own,
                  deep_merge(own.value, member.value));
     } else if (name && base == nullptr && !node_of(member.key).is_filled_content()) {
+      // The key is new, so `set_member` need not search for a marked one.
       merged.set(*name, member.value);
     } else {
       set_member(merged, member,

@@ -183,7 +183,8 @@ class PathSetter {
     const std::size_t depth = steps.size();
     if (!value.is_object()) return false;
     const NodeRange<MemberRef> all = node_of(value).members();
-    // Only a key in brackets may end anywhere.
+    // A step such as `.Name` can match only the key `Name`. One in brackets must be tried on each
+    // key.
     const TextStep next = StepScanner(rest).next();
     for (const auto [key, member] :
          next.is_identifier ? node_of(value).members_from(next.text) : all) {

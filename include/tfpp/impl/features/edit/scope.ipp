@@ -214,6 +214,7 @@ class ScopeAddition {
     for (ScopeMention& mention : mentions) {
       if (!moves(mention)) continue;
       moving.push_back(&mention);
+      // `note` needs the earlier notes about this address, and changes `notes`.
       old.insert(notes.lower_bound({mention.text, ""}),
                  notes.lower_bound({mention.text + '\0', ""}));
     }

@@ -119,15 +119,16 @@ class ProjectChange {
     const std::string_view source = text_in(call.argument("source"));
     if (source.contains("${")) return true;
     if (!is_local_source(source)) return !is_remote_source(source);
+    // A module that calls itself finds this `true`.
     const auto [known, is_new] = sees_other_roots_.try_emplace(called_folder(from, source), true);
     if (!is_new) return known->second;
     const LoadedDirectory& module = after_.files().load(known->first);
-    return known->second = !module || std::ranges::any_of(
-                                          module.partial().blocks(), [&](const BlockView& block) {
-                                            return UnchangedBlocks::may_read_other_roots(block) ||
-                                                   (block.row() == grammar::module_block &&
-                                                    may_see_other_roots(known->first, block));
-                                          });
+    const auto sees = [&](const BlockView& block) {
+      return UnchangedBlocks::may_read_other_roots(block) ||
+             (block.row() == grammar::module_block && may_see_other_roots(known->first, block));
+    };
+    known->second = !module || std::ranges::any_of(module.partial().blocks(), sees);
+    return known->second;
   }
 
   void note_changes(const FileContents& own, const FileContents& other, const FileContents& next) {
