@@ -5,7 +5,7 @@
     benchmarks/compile/times.py            the README's programs, and two jobs with tfpp and with Boost.JSON
     benchmarks/compile/times.py DIRECTORY  the documented build of an installation, in this new directory
 
-Each figure is user and system time: the median of five runs, or one run for a build of the whole library.
+Each figure is user and system time: the median of three runs, or one run for a build of the whole library.
 """
 import re
 import resource
@@ -18,7 +18,7 @@ from pathlib import Path
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
 WITH_BOOST_JSON = ["-include", "boost/json/src.hpp"]
-RUNS = 5
+RUNS = 3
 
 
 def cpu_seconds(*command: str) -> float:
