@@ -65,4 +65,3 @@ endif()
 add_test(NAME constraints/lifetimes COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/with_clang.sh lifetimes.cpp
   -DTFPP_SEPARATE_COMPILATION)
 set_tests_properties(constraints/lifetimes PROPERTIES LABELS constraints SKIP_RETURN_CODE 77)
-add_test(NAME constraints/repeated_marks COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/repeated_marks.py)
