@@ -45,9 +45,9 @@ if(NOT TFPP_CORE_ONLY)
   if(NOT TARGET Boost::json)
     message(FATAL_ERROR
       "tfpp::tfpp needs Boost 1.81 or newer with Boost.JSON, but CMake did not find it.\n"
-      "  Debian 12:  apt-get install libboost1.81-dev libboost-json1.81-dev\n"
-      "              (libboost-dev is 1.74 there, which has no Boost.JSON)\n"
-      "  Elsewhere:  install Boost, or set its location with -DCMAKE_PREFIX_PATH=...\n"
+      "  To get it:  see ${PROJECT_SOURCE_DIR}/docs/installing.md\n"
+      "              (libboost-dev of Debian 12 is 1.74, which has no Boost.JSON)\n"
+      "  If it is installed under another prefix, add that to CMAKE_PREFIX_PATH.\n"
       "  Without it: -DTFPP_CORE_ONLY=ON provides only tfpp::core, which writes but does not load.")
   endif()
   add_library(tfpp INTERFACE)

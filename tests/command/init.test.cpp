@@ -120,7 +120,7 @@ BOOST_AUTO_TEST_CASE(every_kind_of_project_says_which_tfpp_it_needs_and_how_to_i
                                               "tfpp init p --program ./none ") +
                                   options + " >&2 && cat p/" + file)
                                   .out;
-      for (const char* part : {needs.c_str(), "libboost-test1.81-dev", "-G Ninja", "--parallel",
+      for (const char* part : {needs.c_str(), "docs/installing.md", "-G Ninja", "--parallel",
                                "cmake --install", "-DCMAKE_PREFIX_PATH="})
         BOOST_TEST(has(out, part), options << ": " << part << " in " << out);
     }

@@ -22,7 +22,7 @@ rejects() { ! configure "$@" || fail 'the project was configured'; }
 rejects_with_only() {
   rejects -DCMAKE_PREFIX_PATH="$1" -DCMAKE_FIND_ROOT_PATH="$1" -DCMAKE_FIND_ROOT_PATH_MODE_PACKAGE=ONLY
 }
-steps=("needs tfpp $version or later" 'apt-get install' 'cmake --install' -DCMAKE_PREFIX_PATH=)
+steps=("needs tfpp $version or later" docs/installing.md 'cmake --install' -DCMAKE_PREFIX_PATH=)
 
 echo '== no tfpp'
 mkdir empty
@@ -37,12 +37,12 @@ expect "${steps[@]}" 'version: 0.2.0'
 
 echo '== no Boost'
 rejects_with_only "$prefix"
-expect 'dependency Boost could not be found' libboost-json
+expect 'dependency Boost could not be found' docs/installing.md
 ! says "${steps[0]}" || fail 'a missing Boost is reported as a missing tfpp'
 
 echo '== Boost without Boost.JSON'
 rejects -DCMAKE_PREFIX_PATH="$prefix" -DCMAKE_DISABLE_FIND_PACKAGE_boost_json=ON
-expect 'needs Boost.JSON, which was not found' libboost-json
+expect 'needs Boost.JSON, which was not found' docs/installing.md
 
 echo '== only the core of tfpp'
 cmake -S "$root" -B core/build -DTFPP_CORE_ONLY=ON >/dev/null
