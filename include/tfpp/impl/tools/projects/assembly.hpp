@@ -353,10 +353,9 @@ class Assembly {
 
   void add_backends(const std::vector<Root>& roots) {
     backends_.reserve(roots.size());
-    for (const Root& root : roots) {
-      const FolderContent& whole = completed_.emplace_back(with_all_files(Access::content(root)));
-      roots_.emplace(root.path(), &backends_.emplace_back(whole, target_));
-    }
+    for (const Root& root : roots)
+      roots_.emplace(root.path(),
+                     &backends_.emplace_back(with_all_files(Access::content(root)), target_));
   }
 
   void add_folder(const FolderContent& folder) {
@@ -458,7 +457,6 @@ class Assembly {
   HandedBack handed_back_{};
   std::optional<HandWrittenFiles> hand_written_{};
   mutable std::map<std::string, std::set<std::string>> calls_{};
-  std::list<FolderContent> completed_{};
   std::vector<RootBackend> backends_{};
   std::map<std::string_view, const RootBackend*> roots_{};
   std::map<const RootBackend*, std::vector<std::string>> omitted_{};

@@ -32,8 +32,7 @@ inline std::set<std::string> departed_folders(const Assembly& assembly, const Fi
 /// Returns whether a root of the program has the state of `root`, and so is compared with it.
 inline bool has_successor(const FolderContent& root, const Assembly& assembly,
                           const SavedFolder& saved) {
-  const FolderRoots roots(assembly, saved, assembly.target());
-  std::vector<RootBackend> backends = roots.backends();
+  std::vector<RootBackend> backends = backends_in(saved, assembly, assembly.target());
   backends.emplace_back(root, assembly.target());
   const SharedStates shared(locations_of(backends, saved.folder()));
   return std::ranges::any_of(shared.found(), &SharedState::is_certain);

@@ -204,10 +204,10 @@ inline std::set<RootAddress> earlier_objects(ProjectChange& change) {
 /// @throws Error if two roots have one state.
 inline NextVersion next_version(const Assembly& assembly, FileContents rendered,
                                 const SavedFolder& saved, const ProjectOptions& options) {
-  const FolderRoots roots(assembly, saved, options.write.target);
+  const std::vector<RootBackend> backends = backends_in(saved, assembly, options.write.target);
   NextVersion next{saved.without_sources(std::move(rendered)),
                    saved.history(),
-                   {.warnings = require_own_states(roots.backends(), saved.folder())}};
+                   {.warnings = require_own_states(backends, saved.folder())}};
   keep_layouts(next.files, next.layout_marks, assembly, saved, options, next.findings.warnings);
   const FileContents files = next.files;
   if (!saved.copied_output().empty())
@@ -224,7 +224,7 @@ inline NextVersion next_version(const Assembly& assembly, FileContents rendered,
         joined({"there is no earlier version to compare with, because ", manifest_file,
                 " is missing, and the recorded moves may be missing too; restore both, or read the "
                 "plan"}));
-  UnmanagedRoots unmanaged(assembly, roots, files, saved, options, next.history, next.findings);
+  UnmanagedRoots unmanaged(assembly, backends, files, saved, options, next.history, next.findings);
   const bool is_idle =
       !saved.has_foreign_files() && !saved.is_changed_by(files, saved.files(files));
   if (is_idle && needs_no_comparison(assembly, saved, options)) {

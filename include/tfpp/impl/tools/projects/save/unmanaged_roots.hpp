@@ -22,23 +22,15 @@
 /// What a project's folder holds besides the generated files, and how a save may harm it.
 namespace tfpp::detail {
 
-/// The roots of a project, with the configuration files that the user keeps in their folders.
-class FolderRoots {
- public:
-  FolderRoots(const Assembly& assembly, const SavedFolder& saved,
-              const std::optional<Target>& target) {
-    for (const RootBackend& own : assembly.backends())
-      backends_.emplace_back(roots_.emplace_back(saved.with_own_files(own.root())), target);
-  }
-  FolderRoots(const FolderRoots&) = delete;
-  FolderRoots& operator=(const FolderRoots&) = delete;
-
-  [[nodiscard]] const std::vector<RootBackend>& backends() const noexcept { return backends_; }
-
- private:
-  std::list<FolderContent> roots_{};
-  std::vector<RootBackend> backends_{};
-};
+/// Returns the backends of a project's roots, with the configuration files that the user keeps in
+/// their folders.
+inline std::vector<RootBackend> backends_in(const SavedFolder& saved, const Assembly& assembly,
+                                            const std::optional<Target>& target) {
+  std::vector<RootBackend> backends;
+  for (const RootBackend& own : assembly.backends())
+    backends.emplace_back(saved.with_own_files(own.root()), target);
+  return backends;
+}
 
 /// Finds the hand-written roots and the files for `-backend-config`, and what a save may do to
 /// them.
@@ -46,9 +38,9 @@ class UnmanagedRoots {
  public:
   /// The arguments must outlive this object.
   /// @param history Gets the states and the deletions of those roots.
-  UnmanagedRoots(const Assembly& assembly, const FolderRoots& roots, const FileContents& next,
-                 const SavedFolder& saved, const ProjectOptions& options, History& history,
-                 SaveFindings& findings)
+  UnmanagedRoots(const Assembly& assembly, const std::vector<RootBackend>& backends,
+                 const FileContents& next, const SavedFolder& saved, const ProjectOptions& options,
+                 History& history, SaveFindings& findings)
       : assembly_(assembly),
         next_(next),
         saved_(saved),
@@ -57,8 +49,7 @@ class UnmanagedRoots {
         findings_(findings),
         target_(options.write.target),
         generated_(assembly.order().begin(), assembly.order().end()) {
-    for (const RootBackend& backend : roots.backends())
-      all_states_.add_root(backend, /*is_own=*/true);
+    for (const RootBackend& backend : backends) all_states_.add_root(backend, /*is_own=*/true);
     for (const auto& [path, content] : next)
       if (is_backend_file(path)) all_states_.add_file(path, content.text.str());
     find_other_folders(covered_roots());
@@ -121,7 +112,7 @@ class UnmanagedRoots {
     for (const auto& [path, content] : next_)
       if (FileName(path).is_configuration()) sources.insert(content.source);
     for (const std::string& path : coverage.others) {
-      FolderContent& folder = uncovered_.emplace_back(assembly_.with_all_files({path}));
+      FolderContent folder = assembly_.with_all_files({path});
       // Words decide here, because errors in such a folder must change nothing.
       const auto mentions = [](std::initializer_list<std::string_view> words, const auto& file) {
         return std::ranges::any_of(words, [&](std::string_view word) {
@@ -140,7 +131,7 @@ class UnmanagedRoots {
         return !mentions({"backend", "cloud", "state_store"}, file) ||
                sources.contains(PathText(real_path(filesystem_path(own))));
       });
-      const RootBackend& backend = uncovered_backends_.emplace_back(folder, target_);
+      const RootBackend& backend = uncovered_.emplace_back(std::move(folder), target_);
       if (backend.block() || saved_.has_local_state_in(path))
         all_states_.add_uncovered_root(backend);
     }
@@ -165,9 +156,9 @@ class UnmanagedRoots {
         module.files.emplace(name, content);
       }
     }
-    for (const auto& [folder, module] : written) {
-      if (RootBackend(module, target_).block() || saved_.history().hand_written.contains(folder) ||
-          saved_.has_local_state_in(folder))
+    for (auto& [folder, module] : written) {
+      if (RootBackend(std::move(module), target_).block() ||
+          saved_.history().hand_written.contains(folder) || saved_.has_local_state_in(folder))
         folders.insert(folder);
     }
     std::erase_if(folders, [&](const std::string& folder) { return generated_.contains(folder); });
@@ -256,8 +247,7 @@ class UnmanagedRoots {
   /// The other folders that may be roots.
   std::set<std::string> others_{};
   /// The folders that the project does not cover, and those of them whose files no root searches.
-  std::list<FolderContent> uncovered_{};
-  std::list<RootBackend> uncovered_backends_{};
+  std::list<RootBackend> uncovered_{};
   std::set<std::string> hidden_{};
   std::optional<ProjectChange> change_{};
   std::list<RootState> states_{};

@@ -14,6 +14,7 @@
 #include <source_location>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace tfpp::detail {
@@ -62,16 +63,16 @@ inline bool has_objects(const FolderContent& folder, const std::optional<Target>
 /// The `backend`, `cloud` or `state_store` block that is in effect in a root.
 class RootBackend {
  public:
-  /// @param root Must outlive this object.
-  RootBackend(const FolderContent& root, const std::optional<Target>& target)
-      : root_(&root), target_(target.value_or(Target())) {
-    for (const std::string& name : configuration_names(root, target)) {
-      if (const Document* const built = find_document(root, name)) {
+  RootBackend(FolderContent root, const std::optional<Target>& target)
+      : root_(std::make_shared<const FolderContent>(std::move(root))),
+        target_(target.value_or(Target())) {
+    for (const std::string& name : configuration_names(*root_, target)) {
+      if (const Document* const built = find_document(*root_, name)) {
         search(name, *built);
         continue;
       }
       const auto loaded = std::make_shared<const Document>(
-          load(root.files.at(name).text.str(), {.name = name}).partial());
+          load(root_->files.at(name).text.str(), {.name = name}).partial());
       if (search(name, *loaded)) loaded_ = loaded;
     }
   }
@@ -120,7 +121,7 @@ class RootBackend {
     return file_ == name;
   }
 
-  const FolderContent* root_;
+  std::shared_ptr<const FolderContent> root_;
   Target target_;
   std::shared_ptr<const Document> loaded_{};
   BlockView block_{};

@@ -41,9 +41,7 @@ class RootState {
   /// @param path The root's path in the folder that `place` gets, which locates a local state.
   RootState(const Document& module, const std::optional<Target>& target,
             const std::string& path = ".")
-      : folder_(folder_with(module, path)), backend_(folder_, target) {}
-  RootState(const RootState&) = delete;
-  RootState& operator=(const RootState&) = delete;
+      : backend_(folder_with(module, path), target) {}
 
   [[nodiscard]] const RootBackend& backend() const noexcept { return backend_; }
   [[nodiscard]] bool has_backend() const { return backend_.block().exists(); }
@@ -65,7 +63,7 @@ class RootState {
             std::ranges::all_of(location.workspace_parts(), &StateLocation::Part::is_comparable)};
     if (!folder.empty() && !location.file().empty()) {
       // The root's own folder may not exist yet.
-      const auto state_file = filesystem_path(folder) / filesystem_path(folder_.path) /
+      const auto state_file = filesystem_path(folder) / filesystem_path(backend_.root().path) /
                               filesystem_path(location.file());
       out.exists = system::type_of(PathText(real_path(state_file))) == system::FileType::regular;
     }
@@ -89,7 +87,6 @@ class RootState {
     return folder;
   }
 
-  FolderContent folder_;
   RootBackend backend_;
 };
 
