@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/tools/moves/containers.hpp>
 #include <tfpp/impl/tools/moves/move_finder.hpp>
 
 #include <algorithm>
@@ -74,9 +75,7 @@ class EarlierMoves {
   [[nodiscard]] bool is_undisturbed(const Inventory& before,
                                     const std::vector<InstanceAddress>& destinations) const {
     if (statements_ != written_.statements()) return false;
-    std::vector<MoveStatement> all = statements_;
-    all.insert(all.end(), earlier_.begin(), earlier_.end());
-    const MoveGraph graph(declared_, std::move(all));
+    const MoveGraph graph(declared_, concatenated(statements_, earlier_));
     for (std::size_t i = statements_.size(); i < graph.statements().size(); ++i) {
       if (graph.is_in_cycle(i) ||
           graph.fault_of(graph.statements()[i], i) != MoveGraph::Fault::none)

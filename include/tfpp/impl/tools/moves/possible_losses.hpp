@@ -4,6 +4,7 @@
 #include <tfpp/api/tools/moves/suggestions.hpp>
 #include <tfpp/impl/features/check/instances/move_graph.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
+#include <tfpp/impl/tools/moves/containers.hpp>
 #include <tfpp/impl/tools/moves/inventory.hpp>
 #include <tfpp/impl/tools/moves/outcome.hpp>
 #include <tfpp/impl/tools/moves/variable_files.hpp>
@@ -323,9 +324,7 @@ class PossibleLosses {
   }
 
   [[nodiscard]] MoveGraph moves_in(const Inventory& after) const {
-    std::vector<MoveStatement> moves = after.declarations().moves;
-    moves.insert(moves.end(), added_.begin(), added_.end());
-    return {after.declarations(), std::move(moves)};
+    return {after.declarations(), concatenated(after.declarations().moves, added_)};
   }
 
   Entry& note(const InventoryItem& item, Risk risk) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/tools/moves/containers.hpp>
 #include <tfpp/impl/tools/projects/assembly.hpp>
 
 #include <algorithm>
@@ -46,12 +47,8 @@ struct Coverage {
     for (const std::string& path : files->generated())
       if (own.contains(folder_of(path)) || assembly.has_module(folder_of(path)))
         pending.push_back(folder_of(path));
-    std::set<std::string> reached;
-    while (!pending.empty()) {
-      const auto [folder, is_new] = reached.insert(std::move(pending.back()));
-      pending.pop_back();
-      if (is_new) pending.insert(pending.end(), callers[*folder].begin(), callers[*folder].end());
-    }
+    std::set<std::string> reached =
+        reachable(std::move(pending), [&](const std::string& folder) { return callers[folder]; });
 
     for (const std::string& root : assembly.order()) reached.erase(root);
     for (const std::string& folder : reached)
@@ -66,9 +63,7 @@ struct Coverage {
 
   /// Returns the project's own roots in their order, and then `roots`.
   [[nodiscard]] std::vector<std::string> all_roots(const Assembly& assembly) const {
-    std::vector<std::string> all = assembly.order();
-    all.insert(all.end(), roots.begin(), roots.end());
-    return all;
+    return concatenated(assembly.order(), roots);
   }
 
   /// The hand-written roots that have a generated file, or call a module that has one.

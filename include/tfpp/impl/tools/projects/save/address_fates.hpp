@@ -42,9 +42,7 @@ inline std::vector<MoveStatement> without(std::vector<MoveStatement> moves,
 /// Returns the statements of a root itself, followed by the recorded ones.
 inline std::vector<MoveStatement> all_statements(const Inventory& after,
                                                  const std::vector<RecordedMove>& moves) {
-  std::vector<MoveStatement> all = after.declarations().moves;
-  for (MoveStatement& one : statements_of(moves)) all.push_back(std::move(one));
-  return all;
+  return concatenated(after.declarations().moves, statements_of(moves));
 }
 
 /// Says what becomes of an earlier address in a version of a root, with all its moves.

@@ -93,9 +93,7 @@ class FolderUpdate {
     }
     const Manifest finished = finished_manifest(history);
     if (report_.has_changes()) {
-      std::vector<std::string> changed = report_.written;
-      changed.insert(changed.end(), report_.removed.begin(), report_.removed.end());
-      saved_.write_journal(std::move(changed));
+      saved_.write_journal(concatenated(report_.written, report_.removed));
       Manifest pending{manifest_.files, history, /*is_pending=*/true};
       for (const auto& [path, fingerprints] : finished.files)
         for (const std::string& one : fingerprints)

@@ -4,6 +4,7 @@
 #include <tfpp/api/tools/moves/suggestions.hpp>
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/language/syntax/address/instance_address.hpp>
+#include <tfpp/impl/tools/moves/containers.hpp>
 #include <tfpp/impl/tools/projects/save/recorded_blocks.hpp>
 
 #include <map>
@@ -74,13 +75,6 @@ using StateDigests = std::set<StateDigest>;
 
 /// By address: the version that deleted an object, which older states still have.
 using Deletions = std::map<std::string, unsigned>;
-
-/// Returns the entry of a root, or an empty one.
-template <class T>
-T entry_of(const ByRoot<T>& entries, const std::string& root) {
-  const auto found = entries.find(root);
-  return found == entries.end() ? T() : found->second;
-}
 
 /// What a manifest remembers besides the files.
 struct History {

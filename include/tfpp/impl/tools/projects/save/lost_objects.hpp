@@ -58,9 +58,8 @@ struct LostObjects {
               const std::vector<MoveStatement>& added, PossibleLosses::State state) {
     const Inventory before(last);
     const Inventory after(next);
-    std::vector<MoveStatement> all = after.declarations().moves;
-    const MoveGraph own(after.declarations(), all);
-    all.insert(all.end(), added.begin(), added.end());
+    const std::vector<MoveStatement> all = concatenated(after.declarations().moves, added);
+    const MoveGraph own(after.declarations(), after.declarations().moves);
     const MoveOutcome outcome(before, after, MoveGraph(after.declarations(), all));
     const AddressFates fates(after, all);
     const auto none = [](const InventoryItem&) { return false; };

@@ -19,7 +19,7 @@ class MergedInstances {
   /// @param now Must outlive this object.
   /// @param recorded The moves that the root has besides those of `now`.
   MergedInstances(const RootDigests& now, std::vector<MoveStatement> recorded)
-      : now_(now), graph_(now.statements, with_own(std::move(recorded))) {
+      : now_(now), graph_(now.statements, concatenated(std::move(recorded), now.statements.moves)) {
     add(now);
   }
 
@@ -65,11 +65,6 @@ class MergedInstances {
   }
 
  private:
-  [[nodiscard]] std::vector<MoveStatement> with_own(std::vector<MoveStatement> moves) const {
-    moves.insert(moves.end(), now_.statements.moves.begin(), now_.statements.moves.end());
-    return moves;
-  }
-
   /// Returns the digests that an instance has had under each of its addresses.
   [[nodiscard]] std::vector<std::string> digests_of(const InstanceDigest& one) const {
     std::vector<std::string> out;

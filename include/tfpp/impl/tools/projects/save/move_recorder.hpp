@@ -82,10 +82,9 @@ class MoveRecorder {
   }
   /// Returns whether `root` has all the blocks that were recorded for `former`, unchanged.
   bool has_recorded_blocks(const std::string& root, const std::string& former) {
-    const auto recorded = manifest_.history.blocks.all().find(former);
+    const SharedDigests recorded = entry_of(manifest_.history.blocks.all(), former);
     const RootDigests now = after_.digests_of(root);
-    return recorded != manifest_.history.blocks.all().end() &&
-           std::ranges::all_of(*recorded->second, [&](const auto& block) {
+    return recorded != nullptr && std::ranges::all_of(*recorded, [&](const auto& block) {
              return now.has(block.first, block.second);
            });
   }

@@ -20,8 +20,7 @@ namespace tfpp::detail {
 inline std::map<std::string, LikelyRename> renames_by_name(std::vector<std::string> gone,
                                                            const std::vector<std::string>& added) {
   const std::size_t count = gone.size();
-  std::vector<std::string> blocks = std::move(gone);
-  blocks.insert(blocks.end(), added.begin(), added.end());
+  const std::vector<std::string> blocks = concatenated(std::move(gone), added);
   std::vector<RenameCandidate> all;
   for (const std::string& block : blocks) {
     const std::size_t name = block.rfind('.') + 1;

@@ -82,17 +82,13 @@ class RootOutputs {
   /// Returns the outputs that a reference may name, and all that they may pass on. Those can form a
   /// cycle.
   std::set<Name> reached(const std::string& reader, std::string_view state, std::string_view name) {
-    std::set<Name> out;
     std::vector<Name> pending;
     for (const std::string& path : roots_read_by(reader, state)) pending.emplace_back(path, name);
-    while (!pending.empty()) {
-      const auto [next, is_new] = out.insert(std::move(pending.back()));
-      pending.pop_back();
-      if (!is_new) continue;
-      for (const Name& read : output(*next).reads)
-        if (read.first != reader) pending.push_back(read);
-    }
-    return out;
+    return reachable(std::move(pending), [&](const Name& one) {
+      std::set<Name> reads = output(one).reads;
+      std::erase_if(reads, [&](const Name& read) { return read.first == reader; });
+      return reads;
+    });
   }
 
   const Output& output(const Name& which) {

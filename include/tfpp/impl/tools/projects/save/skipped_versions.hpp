@@ -27,12 +27,11 @@ class SkippedVersions {
     std::vector<MoveStatement> dropped = without(past.written, own);
     if (!dropped.empty()) add_removed_moves(before, past.written, after, added);
     // Narrower moves cover only the keys that the files give.
-    for (const MoveStatement& move : without(past.earlier, added)) dropped.push_back(move);
+    dropped.append_range(without(past.earlier, added));
     if (!dropped.empty()) {
       const Deployment any;
-      std::vector<MoveStatement> all = past.written;
-      all.insert(all.end(), past.earlier.begin(), past.earlier.end());
-      add_removed_moves(Inventory(last, &any), std::move(all), Inventory(next, &any), added);
+      add_removed_moves(Inventory(last, &any), concatenated(past.written, past.earlier),
+                        Inventory(next, &any), added);
     }
     added.insert(added.end(), own.begin(), own.end());
     added = without(without(std::move(added), past.known), past.written);
@@ -79,11 +78,9 @@ class SkippedVersions {
   /// Inventories of a deployment are searched only for the objects whose keys it decides.
   /// @param written The statements in `before` that may be gone.
   void add_removed_moves(const Inventory& before, std::vector<MoveStatement> written,
-                         const Inventory& after, std::vector<MoveStatement> added) {
-    const std::vector<MoveStatement>& own = after.declarations().moves;
-    added.insert(added.end(), own.begin(), own.end());
+                         const Inventory& after, const std::vector<MoveStatement>& added) {
     const MoveGraph then(before.declarations(), std::move(written));
-    const MoveGraph now(after.declarations(), std::move(added));
+    const MoveGraph now(after.declarations(), concatenated(added, after.declarations().moves));
     const std::vector<InstanceAddress> state = before.state();
     const std::vector<InstanceAddress> targets = now.apply(state);
     // Each of these states has at most one address of an object.

@@ -5,6 +5,7 @@
 #include <tfpp/document.hpp>
 #include <tfpp/impl/features/rewrite/same_spelling.hpp>
 #include <tfpp/impl/language/grammar/backend_settings.hpp>
+#include <tfpp/impl/tools/moves/containers.hpp>
 #include <tfpp/impl/tools/moves/inventory.hpp>
 
 #include <cstddef>
@@ -138,14 +139,7 @@ class UnchangedBlocks {
       pending_.pop_back();
       if (has_changed(address)) changed.push_back(address);
     }
-    std::set<std::string> out;
-    while (!changed.empty()) {
-      const auto [address, is_new] = out.insert(std::move(changed.back()));
-      changed.pop_back();
-      const std::vector<std::string>& readers = readers_[*address];
-      if (is_new) changed.insert(changed.end(), readers.begin(), readers.end());
-    }
-    return out;
+    return reachable(std::move(changed), [&](const std::string& read) { return readers_[read]; });
   }
 
   /// Compares a block or a local value, and reaches what it reads.

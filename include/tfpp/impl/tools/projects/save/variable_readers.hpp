@@ -4,6 +4,7 @@
 #include <tfpp/access.hpp>
 #include <tfpp/api/document/view/references.hpp>
 #include <tfpp/impl/language/syntax/address/instance_address.hpp>
+#include <tfpp/impl/tools/moves/containers.hpp>
 
 #include <cstddef>
 #include <map>
@@ -44,16 +45,10 @@ class VariableReaders {
 
   /// Returns the blocks that read `variable`, directly or not.
   [[nodiscard]] Blocks of(const std::string& variable) const {
+    const auto readers_of = [&](const std::string& address) { return entry_of(readers_, address); };
     Blocks found;
-    std::set<std::string> seen;
-    for (std::vector<std::string> pending{"var." + variable}; !pending.empty();) {
-      const auto [address, is_new] = seen.insert(std::move(pending.back()));
-      pending.pop_back();
-      if (!is_new) continue;
-      if (const auto block = indexes_.find(*address); block != indexes_.end()) found.insert(*block);
-      if (const auto next = readers_.find(*address); next != readers_.end())
-        pending.insert(pending.end(), next->second.begin(), next->second.end());
-    }
+    for (const std::string& address : reachable(std::vector{"var." + variable}, readers_of))
+      if (const auto block = indexes_.find(address); block != indexes_.end()) found.insert(*block);
     return found;
   }
 
