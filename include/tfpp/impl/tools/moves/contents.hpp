@@ -26,6 +26,26 @@
 
 namespace tfpp::detail {
 
+/// Ignores the differences that type conversion removes.
+/// @param may_be_blocks whether a list of one object is the same as that object
+inline std::string text_of_value(const EvaluatedValue& value, bool may_be_blocks = false) {
+  if (!value.has_content()) return value.is_null() ? "" : "?";
+  if (value.kind() == EvaluatedKind::boolean) return value.as_bool() ? "true" : "false";
+  if (value.kind() == EvaluatedKind::number) return value.as_number().text();
+  if (value.kind() == EvaluatedKind::string) return value.as_string();
+  const bool is_list = value.type().is_sequence();
+  if (may_be_blocks && is_list && value.size() == 1 &&
+      grammar::has_keys(value.elements()[0].kind()))
+    return text_of_value(value.elements()[0], may_be_blocks);
+  std::string out = is_list ? "[" : "{";
+  for (std::size_t i = 0; i < value.size(); ++i) {
+    if (!is_list && value.elements()[i].is_null()) continue;
+    out += joined({is_list ? "" : std::string_view(value.key(i)), "\x03",
+                   text_of_value(value.elements()[i], may_be_blocks), "\x04"});
+  }
+  return out + (is_list ? "]" : "}");
+}
+
 /// Calls `visit` with each innermost value of a description, after the keys that lead to it. The
 /// key of an element is empty.
 inline void for_each_leaf(
@@ -147,26 +167,6 @@ class BlockContents : private VersionFolders, protected InstanceTree {
       passed.insert(joined({member.name, "=", provider_of(text_in(member.value), scope)}));
     for (const std::string& provider : passed) text += provider;
     return text;
-  }
-
-  /// Ignores the differences that type conversion removes.
-  /// @param may_be_blocks whether a list of one object is the same as that object
-  static std::string text_of_value(const EvaluatedValue& value, bool may_be_blocks = false) {
-    if (!value.has_content()) return value.is_null() ? "" : "?";
-    if (value.kind() == EvaluatedKind::boolean) return value.as_bool() ? "true" : "false";
-    if (value.kind() == EvaluatedKind::number) return value.as_number().text();
-    if (value.kind() == EvaluatedKind::string) return value.as_string();
-    const bool is_list = value.type().is_sequence();
-    if (may_be_blocks && is_list && value.size() == 1 &&
-        grammar::has_keys(value.elements()[0].kind()))
-      return text_of_value(value.elements()[0], may_be_blocks);
-    std::string out = is_list ? "[" : "{";
-    for (std::size_t i = 0; i < value.size(); ++i) {
-      if (!is_list && value.elements()[i].is_null()) continue;
-      out += joined({is_list ? "" : std::string_view(value.key(i)), "\x03",
-                     text_of_value(value.elements()[i], may_be_blocks), "\x04"});
-    }
-    return out + (is_list ? "]" : "}");
   }
 
   /// Every value is known here: what cannot be computed becomes a symbol that describes it.

@@ -22,25 +22,25 @@ namespace tfpp::detail {
 class KeyDescriptions {
  public:
   using Evaluate = std::function<EvaluatedValue(const ValueReader&, const Site&)>;
-  using Describe = std::string (*)(const EvaluatedValue&);
 
-  KeyDescriptions(Evaluate evaluate, Describe describe)
-      : evaluate_(std::move(evaluate)), text_of_(describe) {}
+  explicit KeyDescriptions(Evaluate evaluate) : evaluate_(std::move(evaluate)) {}
 
   /// Notes the description of the keys of a map.
-  void add(const EvaluatedValue& map, std::string keys) { known_[text_of_(map)] = std::move(keys); }
+  void add(const EvaluatedValue& map, std::string keys) {
+    known_[text_of_value(map)] = std::move(keys);
+  }
   /// Notes the expression that a value comes from, because a `for_each` may read that value later.
   void add_source(const EvaluatedValue& value, const ValueReader& source, const Site& site) {
     if (ValueSymbol::is(value)) sources_.try_emplace(value.as_string(), source, site);
   }
   [[nodiscard]] bool has(const EvaluatedValue& map) const {
-    const std::string text = text_of_(map);
+    const std::string text = text_of_value(map);
     return known_.contains(text) || sources_.contains(text);
   }
 
   /// Returns a description of the keys, or of the whole value if it cannot tell them apart.
   std::string of(const EvaluatedValue& all, int depth = 0) {
-    std::string out = text_of_(all);
+    std::string out = text_of_value(all);
     if (const auto known = known_.find(out); known != known_.end()) return known->second;
     if (all.has_content() && grammar::has_keys(all.kind())) {
       out = "keys";
@@ -86,7 +86,8 @@ class KeyDescriptions {
     }
     const auto keys = [&](std::size_t i) { return of(value_of(texts[i], site), depth); };
     if (root.kind() == SyntaxKind::conditional)
-      return joined({"(", text_of_(value_of(texts[0], site)), "?", keys(1), ":", keys(2), ")"});
+      return joined(
+          {"(", text_of_value(value_of(texts[0], site)), "?", keys(1), ":", keys(2), ")"});
     std::string out;
     if (root.kind() == SyntaxKind::call && root.text() == "merge" && !root.expands())
       for (std::size_t i = 0; i < parts.size(); ++i) out += joined({"merge(", keys(i), ")"});
@@ -104,7 +105,7 @@ class KeyDescriptions {
           read.insert(ReferenceSteps(node)[1]);
       });
     }
-    return text_of_(value_of(head + "]]", site)) +
+    return text_of_value(value_of(head + "]]", site)) +
            (read.empty() ? keys(collection)
                          : attributes_of(value_of(texts[collection], site), read));
   }
@@ -112,8 +113,8 @@ class KeyDescriptions {
   /// An empty name stands for the whole element.
   [[nodiscard]] std::string attributes_of(const EvaluatedValue& all,
                                           const std::set<std::string_view>& names) const {
-    if (!all.has_content() || all.kind() == EvaluatedKind::set) return text_of_(all);
-    return text_of_(with_elements(all, [&](std::size_t i) {
+    if (!all.has_content() || all.kind() == EvaluatedKind::set) return text_of_value(all);
+    return text_of_value(with_elements(all, [&](std::size_t i) {
       const EvaluatedValue& element = all.elements()[i];
       if (names.contains("") || !element.has_content() || !grammar::has_keys(element.kind()))
         return element;
@@ -135,7 +136,6 @@ class KeyDescriptions {
   }
 
   Evaluate evaluate_;
-  Describe text_of_;
   /// Both are by the description of a whole value.
   std::map<std::string, std::string> known_{};
   std::map<std::string, std::pair<ValueReader, Site>> sources_{};

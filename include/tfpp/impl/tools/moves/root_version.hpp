@@ -36,6 +36,11 @@ inline VariableSources automatic_values_in(const LoadedDirectory& directory) {
   return values;
 }
 
+/// Returns whether a block is a resource or a module call.
+inline bool has_objects(const BlockView& block) {
+  return block.row() == grammar::resource_block || block.row() == grammar::module_block;
+}
+
 /// Returns whether a module declares a resource or calls another.
 inline bool declares_objects(const Document& module) {
   return !module.resources().empty() || !module.modules().empty();

@@ -308,10 +308,9 @@ class SymbolicContents : protected BlockContents {
   const Deployment* deployment_;
   std::set<std::string> variables_{};
   KeyDescriptions keys_{[this](const ValueReader& value, const Site& site) {
-                          Scope scope(*this, site);
-                          return value_of(value, scope);
-                        },
-                        [](const EvaluatedValue& value) { return text_of_value(value); }};
+    Scope scope(*this, site);
+    return value_of(value, scope);
+  }};
   DataFiles files_{version(), [this]() -> const std::set<std::string>& { return offered_paths(); }};
 };
 

@@ -110,4 +110,14 @@ inline std::string remote_state_name(std::string_view path) {
   return path == "." ? "root" : identifier(path);
 }
 
+/// Returns the paths of the files that only one of two versions has, or whose texts differ.
+inline std::set<std::string> changed_paths(const FileContents& before, const FileContents& after) {
+  std::set<std::string> out;
+  for (const auto& [path, content] : before)
+    if (!after.contains(path) || after.at(path).text != content.text) out.insert(path);
+  for (const auto& [path, content] : after)
+    if (!before.contains(path)) out.insert(path);
+  return out;
+}
+
 }  // namespace tfpp::detail

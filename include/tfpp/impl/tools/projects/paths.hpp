@@ -88,10 +88,11 @@ inline std::string relative_path(std::string_view from, std::string_view to) {
   return end.size() == common ? way : way + end.substr(common, end.size() - common - 1);
 }
 
-/// Joins `paths` with commas, for a message.
-inline std::string listed(const std::vector<std::string>& paths) {
+/// Joins `texts` with commas, for a message.
+template <class Texts = std::vector<std::string>>
+std::string listed(const Texts& texts) {
   std::string out;
-  for (const std::string& path : paths) out.append(out.empty() ? "" : ", ").append(path);
+  for (const std::string_view one : texts) out.append(out.empty() ? "" : ", ").append(one);
   return out;
 }
 

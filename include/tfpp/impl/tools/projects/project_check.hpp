@@ -95,11 +95,9 @@ class ProjectRules {
           backend.file(), backend.where(), state.is_certain ? Severity::error : doubt);
     }
     for (const auto& [backend, settings] : assembly.omitted_credentials()) {
-      std::string names;
-      for (const std::string& name : settings) names.append(names.empty() ? "" : ", ") += name;
       add({rules::omitted_credentials,
            joined({"The roots that read ", backend->root().path, " do not get ",
-                   text::printable(names),
+                   text::printable(listed(settings)),
                    ". Supply credentials through the environment instead."})},
           backend->file(), backend->where());
     }

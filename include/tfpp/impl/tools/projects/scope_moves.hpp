@@ -4,6 +4,7 @@
 #include <tfpp/access.hpp>
 #include <tfpp/blocks/changes.hpp>
 #include <tfpp/impl/load/schema/module_schemas.hpp>
+#include <tfpp/impl/tools/moves/root_version.hpp>
 #include <tfpp/impl/tools/projects/folder_content.hpp>
 
 #include <cstddef>
@@ -28,14 +29,14 @@ class ScopeMoves {
           origins_.emplace(text_in(block.argument("to")), from);
         if (block.row() == grammar::moved_block || block.row() == grammar::removed_block)
           taken_.insert(from);
-        if (can_move(block)) taken_.insert(block.address());
+        if (has_objects(block)) taken_.insert(block.address());
       }
     }
     // An override file repeats a block.
     std::set<std::string> seen;
     for (const Document& file : own)
       for (const BlockView& block : file.blocks())
-        if (can_move(block) && seen.insert(block.address()).second)
+        if (has_objects(block) && seen.insert(block.address()).second)
           declared_.push_back(block.address());
   }
 
@@ -45,10 +46,6 @@ class ScopeMoves {
   }
 
  private:
-  static bool can_move(const BlockView& block) {
-    return block.row() == grammar::resource_block || block.row() == grammar::module_block;
-  }
-
   /// Terraform takes only one move to an address, so all earlier addresses form one chain.
   void add_moves_to(const std::string& address, const std::vector<MovedScope>& scopes) {
     std::vector<std::string> chain{address};

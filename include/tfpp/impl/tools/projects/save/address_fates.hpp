@@ -14,20 +14,22 @@
 /// Says where the recorded moves take an object.
 namespace tfpp::detail {
 
-/// @throws Error if a move is not valid.
+/// @throws Error if the move is not valid.
+inline MoveStatement statement_of(const SuggestedMove& move) {
+  const auto from = InstanceAddress::parse(move.from);
+  const auto to = InstanceAddress::parse(move.to);
+  if (!from || !to || from->is_module() != to->is_module()) {
+    fail({"cannot read the manifest ", manifest_file, ": the move from \"",
+          text::printable(move.from), "\" to \"", text::printable(move.to),
+          "\" is not valid. Restore the file, or delete this entry."});
+  }
+  return MoveStatement::written(*from, *to);
+}
+
 inline std::vector<MoveStatement> statements_of(const std::vector<RecordedMove>& moves) {
   std::vector<MoveStatement> statements;
   statements.reserve(moves.size());
-  for (const RecordedMove& move : moves) {
-    const auto from = InstanceAddress::parse(move.from);
-    const auto to = InstanceAddress::parse(move.to);
-    if (!from || !to || from->is_module() != to->is_module()) {
-      fail({"cannot read the manifest ", manifest_file, ": the move from \"",
-            text::printable(move.from), "\" to \"", text::printable(move.to),
-            "\" is not valid. Restore the file, or delete this entry."});
-    }
-    statements.push_back(MoveStatement::written(*from, *to));
-  }
+  for (const RecordedMove& move : moves) statements.push_back(statement_of(move));
   return statements;
 }
 

@@ -37,8 +37,7 @@ class BranchLinks {
     const MoveFinder finder(branch, after_,
                             {.implied = MoveGraph::Implied::ignored, .given_up = given_up_});
     for (const ProposedMove& move : proposals_of(finder))
-      guesses_.emplace(
-          statements_of({RecordedMove{static_cast<const SuggestedMove&>(move)}}).front(), move);
+      guesses_.emplace(statement_of(move), move);
     std::vector<InstanceAddress>& objects = objects_.emplace_back();
     for (const InventoryItem& item : branch.items())
       if (item.is_object()) objects.push_back(item.place);

@@ -37,16 +37,8 @@ class ExchangedBlocks {
   static FileContents amendments(const Version& earlier, const Version& next,
                                  const SavedFolder& saved, const std::set<std::string>& modules) {
     std::map<std::string, ExchangedBlocks> folders;
-    const auto note_changes = [&](const FileContents& own, const FileContents& other) {
-      for (const auto& [path, content] : own) {
-        const auto same = other.find(path);
-        if (FileName(path).is_configuration() &&
-            (same == other.end() || same->second.text != content.text))
-          folders.try_emplace(folder_of(path));
-      }
-    };
-    note_changes(earlier.generated, next.generated);
-    note_changes(next.generated, earlier.generated);
+    for (const std::string& path : changed_paths(earlier.generated, next.generated))
+      if (FileName(path).is_configuration()) folders.try_emplace(folder_of(path));
     FileContents out;
     for (auto& [path, folder] : folders) {
       for_each_file(earlier, path,
@@ -101,10 +93,6 @@ class ExchangedBlocks {
            is_override_name(path) ? std::vector<BlockView>() : file.blocks())
         out.merge(names_of(block));
     return out;
-  }
-
-  static bool is_object(const BlockView& block) {
-    return block.row() == grammar::resource_block || block.row() == grammar::module_block;
   }
 
   /// Returns the resources and module calls that some files need.
@@ -169,7 +157,7 @@ class ExchangedBlocks {
       if (is_override_name(path)) continue;
       erase(file, declared);
       erase_where(file, [&](const BlockView& block) {
-        if (!is_object(block))
+        if (!has_objects(block))
           return block.label_count() == 0 && block.row() != grammar::locals_block;
         return !used.contains(block.address()) ||
                gone_types.contains(std::string(first_name(block.address())));

@@ -92,16 +92,10 @@ struct ProposedMove : SuggestedMove {
   bool only_follows_count = false;
 };
 
-/// The part of a `MoveSuggestions` that is not about losses.
-struct FoundMoves {
-  std::vector<SuggestedMove> moves{};
-  std::vector<RefusedMove> refused{};
-  Diagnostics diagnostics{};
-};
-
 /// What the steps of a save have to say.
 struct SaveFindings {
-  ByRoot<FoundMoves> moves{};
+  /// The part of each `MoveSuggestions` that is not about losses.
+  ByRoot<MoveSuggestions> moves{};
   /// Advice that concerns no deployed object. Anything that does belongs in `losses`.
   std::vector<std::string> warnings{};
   /// The changes by hand that keep the folder from being current until a save records them.
@@ -112,12 +106,10 @@ struct SaveFindings {
 
   /// Returns `SaveReport::moves`.
   [[nodiscard]] ByRoot<MoveSuggestions> by_root() const {
-    ByRoot<MoveSuggestions> out;
+    ByRoot<MoveSuggestions> out = moves;
     std::set<std::pair<std::string, std::string>> refused;
-    for (const auto& [root, own] : moves) {
-      out[root] = {own.moves, own.refused, own.diagnostics};
+    for (const auto& [root, own] : moves)
       for (const RefusedMove& move : own.refused) refused.emplace(root, move.from);
-    }
     for (const auto& [root, own] : losses) {
       for (const Loss& loss : own) {
         if (loss.is_in_older_state && refused.contains({root, loss.address})) continue;

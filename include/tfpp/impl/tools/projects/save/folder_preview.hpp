@@ -44,9 +44,7 @@ struct PreviewContext {
 class FolderPreview {
  public:
   /// @param context Must outlive this object.
-  /// @param amendments Files that stand in for hand-written ones.
-  FolderPreview(PreviewContext& context, const FileContents& generated,
-                const FileContents& amendments)
+  FolderPreview(PreviewContext& context, const FileContents& generated)
       : context_(context),
         saved_(context.saved),
         folder_(std::filesystem::absolute(filesystem_path(saved_.path_of(""))).lexically_normal()) {
@@ -55,8 +53,6 @@ class FolderPreview {
       if (FileName(path).is_configuration()) folders_.insert(folder_of(path));
     }
     for (const auto& file : generated) note_if_shared(file.first);
-    for (const auto& [path, content] : amendments)
-      write(folder_ / filesystem_path(path), content.text.str());
   }
 
   /// Returns the path of the copy.
@@ -77,7 +73,6 @@ class FolderPreview {
       std::filesystem::remove(copy_of(folder_ / filesystem_path(path)), error);
       write(folder_ / filesystem_path(path), content.text.str());
     }
-    if (amendments.empty()) return;
     loaded_.clear();
     by_name_.clear();
     called_.clear();

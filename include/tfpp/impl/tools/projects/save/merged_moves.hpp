@@ -35,7 +35,7 @@ inline void chain_rivals(const Inventory& after, std::vector<RecordedMove>& move
     return chain;
   };
   const auto arrives = [&](const std::vector<std::size_t>& chain) {
-    return after.declarations().may_declare(statements_of({moves[chain.back()]}).front().to);
+    return after.declarations().may_declare(statement_of(moves[chain.back()]).to);
   };
   std::set<std::string> later;
   for (const auto& [ours, theirs] : rivals) {

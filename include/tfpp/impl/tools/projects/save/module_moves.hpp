@@ -180,11 +180,9 @@ class ModuleMoves {
 
   /// Proposes a move once for each call of the module, or else for the module itself.
   void propose(const std::string& module, ProposedMove move, const ModuleCallers& callers) {
-    const MoveStatement inner =
-        statements_of({RecordedMove{static_cast<const SuggestedMove&>(move)}}).front();
     move.advice = joined({advice_to_move(move.from, move.to), " to ", module});
     std::map<std::pair<std::string, std::string>, ProposedMove> by_call;
-    for (const ModuleCallers::Object* object : callers.objects_within(inner.from)) {
+    for (const ModuleCallers::Object* object : callers.objects_within(statement_of(move).from)) {
       const std::string call = object->call();
       const ProposedMove fresh{{call + move.from, call + move.to, move.reason},
                                {},

@@ -261,9 +261,8 @@ inline SaveReport report_of(const FolderUpdate& update, const SaveFindings& find
                          findings.warnings.end());
   if (is_dry_run && !findings.unrecorded.empty() && !report.has_changes()) {
     report.written.emplace_back(manifest_file);
-    report.diff =
-        joined({"record what has changed since the last save: ",
-                listed(std::vector(findings.unrecorded.begin(), findings.unrecorded.end())), "\n"});
+    report.diff = joined(
+        {"record what has changed since the last save: ", listed(findings.unrecorded), "\n"});
   }
   return report;
 }

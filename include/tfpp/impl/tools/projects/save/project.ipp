@@ -46,8 +46,8 @@ TFPP_INLINE void check_apply_setup(const Project& project, const ApplySetup& set
   if (!paths.empty() && differences_for(Target{Product::opentofu}).empty()) return;
   if (!paths.empty())
     fail({"cannot apply the project: it differs from the saved files in ",
-          text::printable(setup.folder), ", namely ",
-          text::printable(listed(std::vector(paths.begin(), paths.end()))), "; save it first"});
+          text::printable(setup.folder), ", namely ", text::printable(listed(paths)),
+          "; save it first"});
 }
 
 inline std::vector<std::string> skipped_states_of(const Project& project) {

@@ -28,7 +28,8 @@ class ProjectChange {
       : context_(std::move(context)),
         earlier_(context_.saved.is_mixed() ? next : context_.saved.files(next)),
         before_(context_, earlier_),
-        after_(context_, next, emptied_modules(assembly, next)) {
+        after_(context_, next) {
+    after_.amend(emptied_modules(assembly, next));
     const SavedFolder& saved = context_.saved;
     for (const std::string& root : assembly.order()) after_.files().create(root);
     for (const std::string& root : assembly.order()) after_.files().load(root);
@@ -46,8 +47,7 @@ class ProjectChange {
       amend(sides_.emplace_back(context_, files), files, next, assembly);
       sides_.back().add_roots_of(before_);
     }
-    note_changes(earlier_, next, next);
-    note_changes(next, earlier_, next);
+    note_changes(next);
     changes_files_ = saved.is_changed_by(next, earlier_);
   }
 
@@ -131,11 +131,9 @@ class ProjectChange {
     return known->second;
   }
 
-  void note_changes(const FileContents& own, const FileContents& other, const FileContents& next) {
-    for (const auto& [path, content] : own) {
-      const auto same = other.find(path);
-      if ((same != other.end() && same->second.text == content.text) ||
-          path.ends_with(source_map_suffix) || (is_moved_file(path) && !next.contains(path)))
+  void note_changes(const FileContents& next) {
+    for (const std::string& path : changed_paths(earlier_, next)) {
+      if (path.ends_with(source_map_suffix) || (is_moved_file(path) && !next.contains(path)))
         continue;
       const std::string folder = folder_of(path);
       if (!FileName(path).is_configuration() || !after_.roots().contains(folder) ||

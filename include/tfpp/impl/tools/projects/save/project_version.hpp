@@ -43,10 +43,9 @@ class ProjectVersion {
   };
 
   /// @param context Must outlive this object.
-  ProjectVersion(PreviewContext& context, const FileContents& generated,
-                 const FileContents& amendments = {})
+  ProjectVersion(PreviewContext& context, const FileContents& generated)
       : saved_(context.saved),
-        files_(context, generated, amendments),
+        files_(context, generated),
         target_(context.target),
         index_(context.index) {}
 
@@ -144,10 +143,9 @@ class ProjectVersion {
 
   /// See `FolderPreview::amend`.
   void amend(const FileContents& files) {
-    if (!files.empty()) {
-      modules_.clear();
-      generated_.clear();
-    }
+    if (files.empty()) return;
+    modules_.clear();
+    generated_.clear();
     files_.amend(files);
   }
 
@@ -254,7 +252,9 @@ class ProjectVersion {
       return recorded.empty() && !stays && !files_.is_called(path) && !next.files_.is_called(path);
     if (stays && !recorded.empty()) return next.files_.is_called(path) && !files_.is_called(path);
     // A hand-written root may get some of its files from the project.
-    return (recorded.empty() && !stays) || !has_objects(saved_.with_own_files({path}), target_);
+    return (recorded.empty() && !stays) ||
+           std::ranges::none_of(configuration_of(saved_.with_own_files({path}), target_),
+                                declares_objects);
   }
 
   /// The variable files of a root that comes or goes are not meant for the others.

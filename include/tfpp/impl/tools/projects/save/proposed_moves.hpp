@@ -22,8 +22,8 @@ namespace tfpp::detail {
 /// Says that some arguments of a moved object change, or returns nothing.
 inline std::string changes_text(const std::set<std::string>& names) {
   if (names.empty()) return {};
-  return joined({listed(std::vector(names.begin(), names.end())),
-                 names.size() == 1 ? " also changes" : " also change", ", which may replace it"});
+  return joined({listed(names), names.size() == 1 ? " also changes" : " also change",
+                 ", which may replace it"});
 }
 
 /// Returns the arguments that change in an old item, if it is kept at another address.

@@ -47,7 +47,7 @@ class RenameAdvice {
       const std::optional<Scopes> own = scopes_of(rename);
       const auto from = InstanceAddress::parse(rename.to.empty() ? "" : rename.from);
       for (const InstanceAddress::Step& step : from.value_or(InstanceAddress()).steps) {
-        const std::string name = name_in(step);
+        const std::string name(last_name(step.name));
         for (std::size_t end = 0; (end = name.find('_', end + 1)) != std::string::npos;) {
           const auto scope = scopes_.find(name.substr(0, end));
           if (scope != scopes_.end() && own != Scopes(*scope)) scopes_.erase(scope);
@@ -89,7 +89,8 @@ class RenameAdvice {
     for (std::size_t i = 0; i < from->steps.size(); ++i) {
       if (from->steps[i].key != to->steps[i].key) return std::nullopt;
       if (from->steps[i].name == to->steps[i].name) continue;
-      const std::optional<Scopes> own = prefixes_of(name_in(from->steps[i]), name_in(to->steps[i]));
+      const std::optional<Scopes> own =
+          prefixes_of(last_name(from->steps[i].name), last_name(to->steps[i].name));
       if (!own || (out && out != own)) return std::nullopt;
       out = own;
     }
@@ -97,17 +98,13 @@ class RenameAdvice {
   }
 
   /// Returns what precedes the longest common end that starts with an underscore.
-  static std::optional<Scopes> prefixes_of(const std::string& from, const std::string& to) {
+  static std::optional<Scopes> prefixes_of(std::string_view from, std::string_view to) {
     for (std::size_t end = 0; (end = from.find('_', end + 1)) != std::string::npos;) {
       const std::size_t rest = from.size() - end;
-      if (to.size() > rest && to.ends_with(std::string_view(from).substr(end)))
+      if (to.size() > rest && to.ends_with(from.substr(end)))
         return Scopes(from.substr(0, end), to.substr(0, to.size() - rest));
     }
     return std::nullopt;
-  }
-
-  static std::string name_in(const InstanceAddress::Step& step) {
-    return step.name.substr(step.name.rfind('.') + 1);
   }
 
   std::map<std::string, LikelyRename> renames_;

@@ -112,12 +112,10 @@ class SavedFolder {
   /// Returns whether a save of `next` changes any file but a `moved.tf.json`, or finishes a merge.
   /// @param earlier The result of `files(next)`.
   [[nodiscard]] bool is_changed_by(const FileContents& next, const FileContents& earlier) const {
-    return !sides_of_merge().empty() || std::ranges::any_of(next, [&](const auto& file) {
-      const auto same = earlier.find(file.first);
-      return same == earlier.end() || same->second.text != file.second.text;
-    }) || std::ranges::any_of(earlier, [&](const auto& file) {
-      return !next.contains(file.first) && !is_moved_file(file.first);
-    });
+    const auto counts = [&](const std::string& path) {
+      return next.contains(path) || !is_moved_file(path);
+    };
+    return !sides_of_merge().empty() || std::ranges::any_of(changed_paths(earlier, next), counts);
   }
 
   [[nodiscard]] bool has_local_state_in(const std::string& path) const {

@@ -81,10 +81,6 @@ class UnchangedBlocks {
   [[nodiscard]] const std::vector<bool>& in_after() const noexcept { return in_after_; }
 
  private:
-  static bool has_objects(const BlockView& block) {
-    return block.row() == grammar::resource_block || block.row() == grammar::module_block;
-  }
-
   static bool depends_on_values(const BlockView& block) {
     if (block.row() == grammar::module_block) return true;
     for (const ArgumentRef argument : node_of(block).items().arguments()) {

@@ -55,11 +55,6 @@ inline std::vector<Document> configuration_of(const FolderContent& folder,
   return documents;
 }
 
-/// Returns whether a folder declares a resource or calls a module.
-inline bool has_objects(const FolderContent& folder, const std::optional<Target>& target) {
-  return std::ranges::any_of(configuration_of(folder, target), declares_objects);
-}
-
 /// The `backend`, `cloud` or `state_store` block that is in effect in a root.
 class RootBackend {
  public:

@@ -48,8 +48,7 @@ struct SharedState {
       for (const StateLocation::Part* part : {&first->parts()[i], &second->parts()[i]})
         if (is_certain || differs || !part->is_comparable) names.insert(part->name);
     }
-    std::string settings;
-    for (const std::string_view name : names) settings.append(settings.empty() ? "" : ", ") += name;
+    const std::string settings = listed(names);
     const RootBackend& a = first->backend();
     const std::string roots = joined({"roots ", name_of(*first), " and ", name_of(*second)});
     if (is_certain) {
