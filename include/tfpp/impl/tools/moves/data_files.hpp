@@ -52,8 +52,6 @@ class DataFiles {
   /// The patterns that a search has yet to read. A template adds those of the files that it reads.
   using Pending = std::set<std::string>;
 
-  static std::string normal(const std::string& path) { return FileIndex::normal(path); }
-
   std::string search(const std::string& pattern) {
     std::set<std::string> done;
     std::string out;
@@ -71,10 +69,10 @@ class DataFiles {
   /// Adds the offered paths that end like `written`, but are outside the folder where it searches.
   void add_outside_files(const std::string& written, Pending& pending) {
     has_computed_path_ = true;
-    const std::string pattern = normal(written);
+    const std::string pattern = normal_path(written);
     const std::string folder = pattern.substr(0, pattern.rfind('/', pattern.find('*')) + 1);
     for (const std::string& offered : offered_()) {
-      const std::string path = normal(offered);
+      const std::string path = normal_path(offered);
       const bool is_inside = path.starts_with(folder) && !path.starts_with(folder + "../");
       if (is_inside || !path.ends_with(pattern.substr(pattern.find_last_of("*/") + 1))) continue;
       pending.insert(path);
@@ -100,7 +98,7 @@ class DataFiles {
           FileName(other).suffixes != nullptr || name == "README.md")
         return;
       if (version_.fetch) version_.fetch(other);
-      const auto has_it = [path = normal(in_root(other))](const FileIndex::Digest& one) {
+      const auto has_it = [path = normal_path(in_root(other))](const FileIndex::Digest& one) {
         return one->paths.contains(path);
       };
       if (system::type_of(in_root(other)) == system::FileType::regular &&
@@ -173,12 +171,12 @@ class DataFiles {
     const std::filesystem::path target =
         std::filesystem::read_symlink(filesystem_path(path), is_no_link);
     FileIndex::Digest& known =
-        version_.index->file(target.is_absolute() ? PathText(target) : PathText(normal(path)));
+        version_.index->file(target.is_absolute() ? PathText(target) : PathText(normal_path(path)));
     if (known == nullptr && system::type_of(path) != system::FileType::regular) return;
     if (known == nullptr) known = std::make_shared<const FilesDigest>(digested(path));
     all.text += known->text;
     all.reads.insert(known->reads.begin(), known->reads.end());
-    all.paths.insert(normal(path));
+    all.paths.insert(normal_path(path));
   }
 
   /// Counts some files as read by the current search, and returns their digest.
@@ -192,8 +190,8 @@ class DataFiles {
     // In `a/*/../b`, the star may stand for several names, so `b` may be at any depth.
     const std::size_t up = pattern.rfind("../");
     const bool climbs = up != std::string::npos && pattern.find('*') < up;
-    const std::string path = normal(climbs ? '*' + pattern.substr(up + 2) : pattern);
-    if (climbs && !pattern.starts_with('*')) pending.insert(normal(pattern));
+    const std::string path = normal_path(climbs ? '*' + pattern.substr(up + 2) : pattern);
+    if (climbs && !pattern.starts_with('*')) pending.insert(normal_path(pattern));
     if (filesystem_path(path).has_root_path()) return {};
     if (path.contains('*')) return digest_of_many(path, pending);
     if (version_.fetch) version_.fetch(path);
@@ -202,7 +200,7 @@ class DataFiles {
     std::string digest = taken(file, pending);
     if (!digest.empty() || !path.starts_with("../")) return digest;
     // An outside file that is missing here is another file once the root has moved.
-    return normal(PathText(filesystem_path(version_.path_in_project) / filesystem_path(path)));
+    return normal_path(PathText(filesystem_path(version_.path_in_project) / filesystem_path(path)));
   }
 
   void fetch_many(const std::string& path, std::size_t fixed) const {

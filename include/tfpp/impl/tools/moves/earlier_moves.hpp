@@ -50,8 +50,7 @@ class EarlierMoves {
     for (const std::vector<std::size_t>& layer : layers()) route(layer);
     // Within one origin, what was added later leads to what was added before.
     std::ranges::reverse(moves_);
-    std::ranges::stable_sort(moves_,
-                             [](const Move& a, const Move& b) { return a.origin < b.origin; });
+    std::ranges::stable_sort(moves_, {}, &Move::origin);
   }
 
   /// Returns the moves to write before the new ones, oldest first.
@@ -163,7 +162,7 @@ class EarlierMoves {
     constexpr std::size_t most_addresses = 16;
     const auto add_address = [&](const InstanceAddress& address) {
       if (trace.addresses.size() < most_addresses &&
-          std::ranges::find(trace.addresses, address) == trace.addresses.end())
+          !std::ranges::contains(trace.addresses, address))
         trace.addresses.push_back(address);
     };
     for (InstanceAddress address : std::vector(trace.addresses)) {

@@ -32,10 +32,6 @@ class FileIndex {
  public:
   using Digest = std::shared_ptr<const FilesDigest>;
 
-  static std::string normal(const std::string& path) {
-    return PathText(filesystem_path(path).lexically_normal());
-  }
-
   /// Returns `files_below(directory)`.
   const std::set<std::string>& files_in(const std::string& directory) {
     return folder_at(directory).files;
@@ -52,7 +48,7 @@ class FileIndex {
 
   /// Must be called for each file that is created after the first question.
   void add(const std::string& file) {
-    const std::string path = normal(file);
+    const std::string path = normal_path(file);
     for (std::size_t end = path.size(), start = 0;
          end != 0 && (start = path.rfind('/', end - 1)) != std::string::npos; end = start) {
       if (is_outside_digests(path.substr(start + 1, end - start - 1))) return;
@@ -73,7 +69,7 @@ class FileIndex {
 
   Folder& folder_at(const std::string& directory) {
     const auto [known, is_new] =
-        folders_.try_emplace(directory.empty() ? "" : normal(directory + '/'));
+        folders_.try_emplace(directory.empty() ? "" : normal_path(directory + '/'));
     if (is_new) known->second.files = files_below(directory);
     return known->second;
   }

@@ -18,6 +18,10 @@ namespace tfpp::detail {
 
 inline constexpr std::string_view manifest_file = ".tfpp-manifest.json";
 
+inline std::string normal_path(std::string_view path) {
+  return PathText(filesystem_path(path).lexically_normal());
+}
+
 /// Returns whether a path is below one of some folders.
 template <class Folders>
 bool is_in_any(const std::string& path, const Folders& folders) {

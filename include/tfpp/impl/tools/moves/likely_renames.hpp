@@ -103,8 +103,7 @@ class LikelyRenames {
   }
 
   /// Returns the names of the arguments in which an old item differs from its partner.
-  static std::vector<std::string> changed_arguments(const ObjectMatching& matching,
-                                                    std::size_t item) {
+  static std::set<std::string> changed_arguments(const ObjectMatching& matching, std::size_t item) {
     std::map<std::string, std::pair<std::string, std::string>> arguments;
     const auto add = [&](bool is_added, std::size_t index) {
       for_each_leaf(content_of(matching, is_added, index),
@@ -117,9 +116,9 @@ class LikelyRenames {
     };
     add(/*is_added=*/false, item);
     add(/*is_added=*/true, matching.before().partners[item]);
-    std::vector<std::string> out;
+    std::set<std::string> out;
     for (const auto& [name, both] : arguments)
-      if (both.first != both.second && !name.empty()) out.push_back(name);
+      if (both.first != both.second && !name.empty()) out.insert(name);
     return out;
   }
 

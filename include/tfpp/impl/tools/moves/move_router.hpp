@@ -222,7 +222,7 @@ class MoveRouter {
         for (const InstanceAddress& end : ends) {
           for (const InstanceAddress& start : starts) {
             Route route = route_between(start, end, rest, is_whole);
-            if (!route.empty() && std::ranges::find(routes, route) == routes.end())
+            if (!route.empty() && !std::ranges::contains(routes, route))
               routes.push_back(std::move(route));
           }
         }

@@ -16,9 +16,8 @@ namespace tfpp::detail {
 /// Returns the member `name` of `value`, or an unknown value if there is no such member.
 inline EvaluatedValue member_or_unknown(const EvaluatedValue& value, std::string_view name) {
   if (!value.has_content() || value.kind() != EvaluatedKind::object) return {};
-  for (std::size_t i = 0; i < value.size(); ++i)
-    if (value.key(i) == name) return value.elements()[i];
-  return {};
+  const std::size_t index = value.find(name);
+  return index < value.size() ? value.elements()[index] : EvaluatedValue();
 }
 
 /// Returns the content of `dynamic "a" { for_each = [1]  iterator = once  content { ... } }`, or an

@@ -48,11 +48,9 @@ struct ValueSymbol {
     return text;
   }
 
-  static bool is_in(std::string_view text) {
-    return text.contains(object_begin) || text.contains(description);
-  }
   static bool is(const EvaluatedValue& value) {
-    return value.has_content() && value.kind() == EvaluatedKind::string && is_in(value.as_string());
+    return value.has_content() && value.kind() == EvaluatedKind::string &&
+           (value.as_string().contains(object_begin) || value.as_string().contains(description));
   }
 };
 
@@ -86,7 +84,7 @@ class SymbolScope final : public ForwardingScope {
 
   /// @param hides_symbols Whether references yield unknown values in place of symbols.
   SymbolScope(EvaluationHooks& scope, Cache& cache, bool hides_symbols = false)
-      : ForwardingScope(scope), scope_(scope), cache_(cache), hides_symbols_(hides_symbols) {}
+      : ForwardingScope(scope), cache_(cache), hides_symbols_(hides_symbols) {}
 
   [[nodiscard]] bool has_met_symbols() const noexcept { return has_met_symbols_; }
 
@@ -95,7 +93,7 @@ class SymbolScope final : public ForwardingScope {
   void apply_splats() noexcept { applies_splats_ = true; }
 
   ReferencedValue value_of(const SyntaxNode& reference) override {
-    ReferencedValue found = scope_.value_of(reference);
+    ReferencedValue found = ForwardingScope::value_of(reference);
     std::vector<SyntaxNode> steps;
     for (const SyntaxNode step : reference) steps.push_back(step);
     for (; found.steps < steps.size(); ++found.steps) {
@@ -141,7 +139,7 @@ class SymbolScope final : public ForwardingScope {
     const ReferenceSteps steps(key);
     if (!steps.is_whole() || steps.size() != 2 || !is_repetition(root_kind(steps[0])))
       return std::nullopt;
-    const EvaluatedValue value = scope_.value_of(key).value;
+    const EvaluatedValue value = ForwardingScope::value_of(key).value;
     if (!value.has_content() || has_mark(marks_of(value), ValueSymbol::mark)) return std::nullopt;
     if (value.kind() == EvaluatedKind::number) return value.as_number().text();
     return value.kind() == EvaluatedKind::string ? std::optional(value.as_string()) : std::nullopt;
@@ -201,7 +199,6 @@ class SymbolScope final : public ForwardingScope {
         value, [&](std::size_t i) { return readable(value.elements()[i], steps, at + 1); });
   }
 
-  EvaluationHooks& scope_;
   Cache& cache_;
   bool hides_symbols_;
   bool applies_splats_ = false;

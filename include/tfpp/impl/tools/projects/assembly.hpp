@@ -270,19 +270,15 @@ class Assembly {
     documents_[path].add(block_of(move));
   }
 
-  [[nodiscard]] std::map<std::string, std::vector<ModuleFile>> documents_by_folder() const {
-    std::map<std::string, std::vector<ModuleFile>> out;
-    for (const auto& [path, document] : documents_)
-      out[std::string(folder_of(path))].push_back({path, &document});
-    return out;
-  }
-
   /// Calls `search` with the documents of each folder, and with what else its module declares. That
   /// is null for a folder that is no module, such as one with tests.
   void for_each_folder(
       FunctionRef<void(const std::string&, const std::vector<ModuleFile>&, const OtherFiles*)>
           search) const {
-    for (const auto& [folder, files] : documents_by_folder()) {
+    std::map<std::string, std::vector<ModuleFile>> by_folder;
+    for (const auto& [path, document] : documents_)
+      by_folder[folder_of(path)].push_back({path, &document});
+    for (const auto& [folder, files] : by_folder) {
       std::optional<std::vector<Document>> all;
       const auto is_declared = [&](const LeadingNames& start) {
         if (!all) all = configuration_of(with_all_files({folder}), target_);

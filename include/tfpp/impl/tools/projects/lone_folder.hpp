@@ -23,7 +23,6 @@ class LoneFolder {
         staging_(assembly_, options) {}
   LoneFolder(const LoneFolder&) = delete;
   LoneFolder& operator=(const LoneFolder&) = delete;
-  ~LoneFolder() = default;
 
   [[nodiscard]] Diagnostics checked(const CheckOptions& options) {
     Diagnostics out;

@@ -128,12 +128,11 @@ class Staging {
   const Lines* lines_of(const std::string& path) {
     const auto built = assembly_.documents().find(path);
     if (built == assembly_.documents().end()) return nullptr;
-    std::unique_ptr<Lines>& lines = lines_[path];
-    if (lines == nullptr)
-      lines = std::make_unique<Lines>(
-          built->second,
+    if (!lines_.contains(path))
+      lines_.try_emplace(
+          path, built->second,
           load(files_.at(path).text.str(), {.name = path, .target = target_}).partial());
-    return lines.get();
+    return &lines_.at(path);
   }
 
   const Assembly& assembly_;
@@ -143,7 +142,7 @@ class Staging {
   std::optional<FolderMirror> mirror_{};
   /// The place of the project's folder, with a final `/`.
   std::string prefix_{};
-  std::map<std::string, std::unique_ptr<Lines>> lines_{};
+  std::map<std::string, Lines> lines_{};
 };
 
 }  // namespace tfpp::detail

@@ -19,9 +19,6 @@ inline Plan combined_plan(const std::map<std::string, Plan>& plans) {
                          .summary = "The project has no roots",
                          .detail = "Add a Root with Project::add."});
   }
-  const auto append = [](auto& to, const auto& from) {
-    to.insert(to.end(), from.begin(), from.end());
-  };
   std::set<std::string> reported;
   for (const auto& [root, plan] : plans) {
     all.ok = all.ok && plan.ok;
@@ -31,11 +28,11 @@ inline Plan combined_plan(const std::map<std::string, Plan>& plans) {
     for (const OutputChange& output : plan.outputs) all.outputs.emplace_back(output).root = root;
     for (const ResourceChange& read : plan.reads) all.reads.emplace_back(read).root = root;
     for (const ResourceChange& one : plan.providers) all.providers.emplace_back(one).root = root;
-    append(all.origins, plan.origins);
-    append(all.checks, plan.checks);
-    append(all.invocations, plan.invocations);
-    append(all.left_out, plan.left_out);
-    append(all.mocked_modules, plan.mocked_modules);
+    all.origins.append_range(plan.origins);
+    all.checks.append_range(plan.checks);
+    all.invocations.append_range(plan.invocations);
+    all.left_out.append_range(plan.left_out);
+    all.mocked_modules.append_range(plan.mocked_modules);
     all.schemas.add(plan.schemas);
     // Roots share the options, and may call one module.
     for (Diagnostic& diagnostic : plan.diagnostics.with_notes())

@@ -115,8 +115,7 @@ class BranchLinks {
       std::vector<RecordedMove> first;
       for (const RecordedMove& move : moves)
         (on_the_way.contains(move.to) ? first : links).push_back(move);
-      first.insert(first.end(), links.begin(), links.end());
-      moves = std::move(first);
+      moves = concatenated(std::move(first), links);
     }
   }
 
@@ -168,7 +167,7 @@ class BranchLinks {
     const std::vector<InstanceAddress> behind = graph.origins_of(stray);
     for (const InstanceAddress& target : graph.origins_of(is_settled(from) ? pair.from : pair.to)) {
       if (has_key(target, any_key) != has_key(stray, any_key) ||
-          std::ranges::count(behind, target) != 0)
+          std::ranges::contains(behind, target))
         continue;
       MoveStatement link = has_key(stray, any_key) ? MoveStatement{stray, target}
                                                    : MoveStatement::written(stray, target);

@@ -160,8 +160,7 @@ struct Manifest {
 
   [[nodiscard]] bool accepts(std::string_view path, const std::string& fingerprint) const {
     const auto file = files.find(path);
-    return file != files.end() &&
-           std::ranges::find(file->second, fingerprint) != file->second.end();
+    return file != files.end() && std::ranges::contains(file->second, fingerprint);
   }
 
   /// Returns what stands among the fingerprints of a file whose layout is kept, such as

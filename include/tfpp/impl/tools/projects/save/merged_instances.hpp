@@ -29,7 +29,7 @@ class MergedInstances {
     for (const auto& [block, parts] : version.blocks)
       for (const InstanceDigest& one : parts.instances)
         if (listed == nullptr || listed->contains(one.place.text()))
-          for (const std::string& own : digests_of(one)) present_.insert(own);
+          present_.insert_range(digests_of(one));
   }
 
   /// Returns whether each recorded instance of a block still exists, or a `removed` block names it.
@@ -47,8 +47,7 @@ class MergedInstances {
   [[nodiscard]] std::set<std::string> grown_after_moves(const RootDigests& merged,
                                                         const BlockDigests& recorded) const {
     std::set<std::string> known;
-    for (const auto& [block, digest] : recorded)
-      for (const std::string& one : digest.instances()) known.insert(one);
+    for (const auto& [block, digest] : recorded) known.insert_range(digest.instances());
     AddressTree rekeyed;
     for (const MoveStatement& move : graph_.statements())
       if (!move.is_whole() && !move.from.steps.back().key.empty())

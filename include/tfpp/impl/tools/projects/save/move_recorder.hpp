@@ -33,7 +33,6 @@ class MoveRecorder {
         manifest_(saved.manifest()),
         options_(options),
         history_(history),
-        losses_(findings.losses),
         findings_(findings),
         change_(change),
         before_(change.before()),
@@ -63,7 +62,7 @@ class MoveRecorder {
       if (moves.empty() || !manifest_.files.contains(path_in(root, moved_file)) ||
           !before_.roots().contains(root))
         continue;
-      losses_[root].push_back(
+      findings_.losses[root].push_back(
           {std::string(state_address),
            "the root is no longer in the project, and its recorded moves apply only at this path; "
            "if its state lives on elsewhere, apply the previous version to it first",
@@ -98,7 +97,7 @@ class MoveRecorder {
     if (!text || manifest_.restore_generated(path, *text)) return;
     const MovedFile file(root, text->str(), new_version());
     if (file.has_errors)
-      losses_[root].push_back(
+      findings_.losses[root].push_back(
           {{}, "it has errors, so a move that only it has cannot be kept; read the plan", path});
     if (!manifest_.files.contains(path))
       moves.insert(moves.begin(), file.moves.begin(), file.moves.end());
@@ -110,7 +109,7 @@ class MoveRecorder {
       if (!FileName(path).is_configuration() || is_moved_file(path) || manifest_.is_pending ||
           (found.contains(path) && manifest_.restore_generated(path, found[path].text)))
         continue;
-      losses_[folder_of(path)].push_back(
+      findings_.losses[folder_of(path)].push_back(
           {{},
            "it was edited or deleted after the last save, so moves may be missing; read the "
            "plan with care",
@@ -132,7 +131,7 @@ class MoveRecorder {
     if (!*next.directory) {
       errors = after_.files().located(errors_of(*next.directory));
       if (change_.may_change(root))
-        losses_[root].push_back(
+        findings_.losses[root].push_back(
             {{},
              "it has errors, so this save records no moves; if blocks have moved, restore the "
              "directory, repair the errors and save again, or add moved blocks" +
@@ -149,7 +148,7 @@ class MoveRecorder {
       errors = before_.files().located(errors_of(previous));
     // `EditRecorder` compares such a version by its digests, if it has any.
     if (errors.has_errors() && !manifest_.history.follows_edits && change_.may_change(root))
-      losses_[root].push_back(
+      findings_.losses[root].push_back(
           {{}, "its earlier version has errors, so it cannot be compared" + first_error(errors)});
   }
 
@@ -196,7 +195,7 @@ class MoveRecorder {
                       [&](const RefusedMove& one) { return is_merge && fates.is_moved(one.from); });
     }
     const RenameAdvice renames(finder.likely_renames().by_address());
-    std::vector<Loss>& losses = losses_[root];
+    std::vector<Loss>& losses = findings_.losses[root];
     const SkippedVersions older(last, next, before, after, past, deleted_in(root, former),
                                 statements_of(moves));
     if (has_earlier) {
@@ -235,8 +234,7 @@ class MoveRecorder {
 
   /// Notes the new moves that need the user's consent. Those of a merged branch have it already.
   void propose(const std::string& root, const MoveFinder& finder, const MoveSuggestions& news) {
-    for (std::string& warning : changed_with_moves(root, finder.outcome()))
-      findings_.warnings.push_back(std::move(warning));
+    findings_.warnings.append_range(changed_with_moves(root, finder.outcome()));
     std::set<std::string_view> starts;
     for (const SuggestedMove& move : news.moves) starts.insert(move.from);
     for (ProposedMove& move : proposals_of(finder))
@@ -255,11 +253,11 @@ class MoveRecorder {
       if (move.root != former) continue;
       move.root = root;
       move.to = fates.destination_of(move.to);
-      losses_[root].push_back({.address = move.from,
-                               .reason = "an earlier save dropped its address",
-                               .heir = move.to,
-                               .move_advice = advice_to_move(move.from, move.to),
-                               .is_certain = true});
+      findings_.losses[root].push_back({.address = move.from,
+                                        .reason = "an earlier save dropped its address",
+                                        .heir = move.to,
+                                        .move_advice = advice_to_move(move.from, move.to),
+                                        .is_certain = true});
     }
   }
 
@@ -293,14 +291,14 @@ class MoveRecorder {
                                 {move.to.without_keys().text()},
                                 "a merged branch may have another object there"};
       if (move.is_whole() && after.declarations().may_declare(move.to))
-        losses_[root].push_back(SkippedVersions::loss_of(blocked, /*is_current=*/true));
+        findings_.losses[root].push_back(SkippedVersions::loss_of(blocked, /*is_current=*/true));
     }
   }
 
   /// Reports what a state loses that has one side of a merge.
   void report_side(const std::string& root, const RootVersion& side, const RootVersion& next,
                    const std::vector<RecordedMove>& moves, const AddressFates& fates) {
-    std::vector<Loss>& losses = losses_[root];
+    std::vector<Loss>& losses = findings_.losses[root];
     // A side also has lines of the other branch. The digests in the record of a merge are exact.
     const bool has_digests = saved_.merge().has_value();
     if (!*side.directory && has_digests) return;
@@ -372,7 +370,6 @@ class MoveRecorder {
   const ProjectOptions& options_;
   Answers answers_{options_};
   History& history_;
-  ByRoot<std::vector<Loss>>& losses_;
   SaveFindings& findings_;
   ProjectChange& change_;
   ProjectVersion& before_;

@@ -205,7 +205,8 @@ inline std::set<RootAddress> earlier_objects(ProjectChange& change) {
 inline NextVersion next_version(const Assembly& assembly, FileContents rendered,
                                 const SavedFolder& saved, const ProjectOptions& options) {
   const std::vector<RootBackend> backends = backends_in(saved, assembly, options.write.target);
-  NextVersion next{saved.without_sources(std::move(rendered)),
+  for (const std::string& path : saved.spared()) rendered.erase(path);
+  NextVersion next{std::move(rendered),
                    saved.history(),
                    {.warnings = require_own_states(backends, saved.folder())}};
   keep_layouts(next.files, next.layout_marks, assembly, saved, options, next.findings.warnings);

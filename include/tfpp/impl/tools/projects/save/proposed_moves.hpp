@@ -33,8 +33,7 @@ inline std::set<std::string> changes_with_move(const MoveOutcome& outcome, std::
       outcome.matching().before().partners[item] == ObjectMatching::none ||
       outcome.needs_move(item))
     return {};
-  const std::vector<std::string> names = LikelyRenames::changed_arguments(outcome.matching(), item);
-  return {names.begin(), names.end()};
+  return LikelyRenames::changed_arguments(outcome.matching(), item);
 }
 
 /// Returns the moves of `finder` that Terraform does not make by itself.

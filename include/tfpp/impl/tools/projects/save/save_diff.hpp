@@ -8,6 +8,7 @@
 #include <tfpp/impl/tools/projects/save/file_difference.hpp>
 #include <tfpp/load.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <deque>
 #include <map>
@@ -108,13 +109,9 @@ class SaveDiff {
   [[nodiscard]] SectionsByFile compare_folder(const std::string& folder,
                                               const std::vector<std::size_t>& indexes,
                                               FunctionRef<FileDifferences&()> differences) const {
-    bool has_old = false;
-    bool has_new = false;
-    for (const std::size_t index : indexes) {
-      has_old = has_old || changes_[index].before;
-      has_new = has_new || changes_[index].after != nullptr;
-    }
-    if (!has_old || !has_new) return {};
+    const auto has_old = [&](std::size_t index) { return changes_[index].before.has_value(); };
+    const auto has_new = [&](std::size_t index) { return changes_[index].after != nullptr; };
+    if (std::ranges::none_of(indexes, has_old) || std::ranges::none_of(indexes, has_new)) return {};
 
     std::deque<Document> documents;
     ComparedFiles compared;

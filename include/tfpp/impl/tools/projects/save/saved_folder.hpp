@@ -118,9 +118,6 @@ class SavedFolder {
     return !sides_of_merge().empty() || std::ranges::any_of(changed_paths(earlier, next), counts);
   }
 
-  [[nodiscard]] bool has_local_state_in(const std::string& path) const {
-    return has_local_state(path_of(path));
-  }
   /// Returns whether a save has written a file directly into a folder.
   [[nodiscard]] bool has_generated_in(const std::string& folder) const {
     const std::string start = path_in(folder, "");
@@ -248,11 +245,6 @@ class SavedFolder {
 
   /// Returns the files of the project that are the source of a `copy`. No save touches them.
   [[nodiscard]] const std::set<std::string>& spared() const noexcept { return spared_; }
-  /// Returns `next` without those files.
-  [[nodiscard]] FileContents without_sources(FileContents next) const {
-    for (const std::string& path : spared_) next.erase(path);
-    return next;
-  }
 
   /// Returns the files that this save takes out of the manifest, and keeps.
   [[nodiscard]] const std::vector<std::string>& handed_back() const noexcept {

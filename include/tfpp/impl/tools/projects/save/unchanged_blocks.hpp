@@ -193,13 +193,10 @@ class UnchangedBlocks {
     return known[address];
   }
 
-  [[nodiscard]] bool has_outside_changes() const noexcept {
-    return outside_.has_other_files || outside_.has_other_roots;
-  }
-
   /// The name of each function that reads a file has the word `file`.
   [[nodiscard]] bool may_read_changed_file(const auto& block_or_value) const {
-    return has_outside_changes() && node_of(block_or_value).may_hold_text("file");
+    return (outside_.has_other_files || outside_.has_other_roots) &&
+           node_of(block_or_value).may_hold_text("file");
   }
 
   const Document& before_;

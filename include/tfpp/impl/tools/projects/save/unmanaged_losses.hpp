@@ -55,9 +55,8 @@ class UnmanagedLosses {
     for (const MoveWarning& file : found.finder().outcome().skipped_files())
       out.push_back({{}, file.reason, file.address});
     const PastMoves past{.written = found.before.declarations().moves};
-    for (const Loss& loss :
-         SkippedVersions(last, next, found.before, found.after, past, deleted, {}).losses)
-      out.push_back(loss);
+    out.append_range(
+        SkippedVersions(last, next, found.before, found.after, past, deleted, {}).losses);
     std::vector<ProjectVersion*> versions{&before_};
     for (ProjectVersion& side : change_.sides()) versions.push_back(&side);
     std::set<std::string> said;

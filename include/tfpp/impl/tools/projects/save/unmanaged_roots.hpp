@@ -69,7 +69,7 @@ class UnmanagedRoots {
     const std::vector<std::string> shared = all_states_.warnings();
     for (const std::string& path : all_states_.unread())
       if (!is_in_any(path, hidden_)) warn_of_unread(path);
-    for (const std::string& warning : shared) warn(warning);
+    findings_.warnings.append_range(shared);
   }
 
   /// Returns both versions of the folder. A save that changes nothing may need neither.
@@ -94,10 +94,10 @@ class UnmanagedRoots {
   }
 
   /// Returns nothing if the file cannot be read.
-  [[nodiscard]] std::optional<std::string> text_of(const std::string& path) const try {
+  [[nodiscard]] std::string text_of(const std::string& path) const try {
     return saved_.text(path).value_or(FileText()).str();
   } catch (const Error&) {
-    return std::nullopt;
+    return {};
   }
 
   /// Returns the hand-written roots that the project covers. Of the other
@@ -106,7 +106,7 @@ class UnmanagedRoots {
     const Coverage coverage(assembly_);
     for (const std::string& path : saved_.reader().terraform_files())
       if (!FileName(path).is_configuration() && !saved_.is_generated(path))
-        all_states_.add_file(path, text_of(path).value_or(""));
+        all_states_.add_file(path, text_of(path));
     const std::set<std::string> covered = assembly_.with_called(coverage.all_roots(assembly_));
     std::set<std::string> sources;
     for (const auto& [path, content] : next_)
@@ -115,9 +115,8 @@ class UnmanagedRoots {
       FolderContent folder = assembly_.with_all_files({path});
       // Words decide here, because errors in such a folder must change nothing.
       const auto mentions = [](std::initializer_list<std::string_view> words, const auto& file) {
-        return std::ranges::any_of(words, [&](std::string_view word) {
-          return file.second.text.str().find(word) != std::string::npos;
-        });
+        return std::ranges::any_of(
+            words, [&](std::string_view word) { return file.second.text.str().contains(word); });
       };
       const auto inner = covered.lower_bound(path + '/');
       if ((inner == covered.end() || !inner->starts_with(path + '/')) &&
@@ -132,7 +131,7 @@ class UnmanagedRoots {
                sources.contains(PathText(real_path(filesystem_path(own))));
       });
       const RootBackend& backend = uncovered_.emplace_back(std::move(folder), target_);
-      if (backend.block() || saved_.has_local_state_in(path))
+      if (backend.block() || has_local_state(saved_.path_of(path)))
         all_states_.add_uncovered_root(backend);
     }
     std::erase_if(history_.hand_written,
@@ -158,7 +157,7 @@ class UnmanagedRoots {
     }
     for (auto& [folder, module] : written) {
       if (RootBackend(std::move(module), target_).block() ||
-          saved_.history().hand_written.contains(folder) || saved_.has_local_state_in(folder))
+          saved_.history().hand_written.contains(folder) || has_local_state(saved_.path_of(folder)))
         folders.insert(folder);
     }
     std::erase_if(folders, [&](const std::string& folder) { return generated_.contains(folder); });

@@ -47,11 +47,12 @@ class FolderStates {
     }
     const auto matters = [&](const StateLocation& a, const StateLocation& b) {
       if (uncovered_.contains(&a.backend()) && uncovered_.contains(&b.backend())) return false;
-      if (!is_generated(a.backend())) return a.is_comparable() && a.key() == b.key();
+      if (!generated_.contains(&a.backend())) return a.is_comparable() && a.key() == b.key();
       // The files of one root may be meant to complete each other.
       if (&a.backend() == &b.backend()) return a.key() == b.key();
       // `require_own_states` has compared the others.
-      return !is_generated(b.backend()) || !a.settings_file().empty() || !b.settings_file().empty();
+      return !generated_.contains(&b.backend()) || !a.settings_file().empty() ||
+             !b.settings_file().empty();
     };
     const SharedStates shared(std::move(all), matters);
     std::vector<std::string> out;
@@ -64,10 +65,6 @@ class FolderStates {
 
  private:
   using SelectedStates = std::map<const RootBackend*, std::vector<StateLocation>>;
-
-  [[nodiscard]] bool is_generated(const RootBackend& backend) const {
-    return generated_.contains(&backend);
-  }
 
   /// Returns the nearest root above a file, or null.
   [[nodiscard]] const RootBackend* root_above(std::string path) const {

@@ -131,8 +131,7 @@ class RemoteState {
     // The local backend does not expand `~`.
     const std::string_view absolute = type_ == "local" ? "/\\" : "/\\~";
     if (path.empty() || path.find_first_of(absolute) == 0 || path.find(':') == 1) return path;
-    const std::string way = joined({relative_path(reader_.path, backend_.root().path), "/", path});
-    return PathText(filesystem_path(way).lexically_normal());
+    return normal_path(joined({relative_path(reader_.path, backend_.root().path), "/", path}));
   }
 
   void check(const ValueReader& settings) const {

@@ -119,8 +119,6 @@ class StateLocation {
     bool is_comparable = true;
     /// Whether the text holds unless the environment overrides it or gives one place two names.
     bool is_probable = is_known;
-
-    friend bool operator==(const Part&, const Part&) = default;
   };
 
   StateLocation(const BackendSettings& settings, const StateContext& context)
@@ -301,7 +299,7 @@ class StateLocation {
       case LocationForm::any_case:
         return in_lowercase(text);
       case LocationForm::object_path: {
-        const std::string path = PathText(filesystem_path("./" + text + '/').lexically_normal());
+        const std::string path = normal_path("./" + text + '/');
         return path == "./" ? "." : path;
       }
       case LocationForm::postgres_connection:
