@@ -44,10 +44,7 @@ class ProjectVersion {
 
   /// @param context Must outlive this object.
   ProjectVersion(PreviewContext& context, const FileContents& generated)
-      : saved_(context.saved),
-        files_(context, generated),
-        target_(context.target),
-        index_(context.index) {}
+      : context_(context), saved_(context.saved), files_(context, generated) {}
 
   ProjectVersion(const ProjectVersion&) = delete;
   ProjectVersion& operator=(const ProjectVersion&) = delete;
@@ -155,7 +152,7 @@ class ProjectVersion {
     std::erase_if(out, [&](const std::string& path) {
       files_.fetch_below(path, "*.tfvars*");
       return std::ranges::none_of(
-          index_->files_in(files_.top() + path),
+          context_.index->files_in(files_.top() + path),
           [](const std::string& name) { return file_kind(name) == FileKind::variables; });
     });
     return out;
@@ -170,10 +167,11 @@ class ProjectVersion {
     const auto left_out = left_out_.find(path);
     std::shared_ptr<const CheckedModule>& module = modules_[path];
     if (module == nullptr && files_.load(path))
-      module = std::make_shared<const CheckedModule>(checked_module(files_.load(path), target_));
+      module =
+          std::make_shared<const CheckedModule>(checked_module(files_.load(path), context_.target));
     return {
         .directory = &files_.load(path),
-        .target = target_,
+        .target = context_.target,
         .top = files_.top(),
         .path_in_project = path,
 
@@ -191,7 +189,7 @@ class ProjectVersion {
         .left_out =
             left_out == left_out_.end() || left_out->second.empty() ? nullptr : &left_out->second,
         .module = module,
-        .index = index_};
+        .index = context_.index};
   }
 
   [[nodiscard]] RootDigests digests_of(const std::string& path) {
@@ -202,7 +200,7 @@ class ProjectVersion {
 
   [[nodiscard]] State state_of(const std::string& path) {
     const auto has = [&](std::string_view name) { return saved_.has(path_in(path, name)); };
-    const RootState state(files_.load(path).partial(), target_, path);
+    const RootState state(files_.load(path).partial(), context_.target, path);
     const RootVersion version = root(path);
     State out{.files = backend_files_of(state, version),
               .has_backend = state.has_backend(),
@@ -223,7 +221,7 @@ class ProjectVersion {
       if (!file.empty()) add_digest(file, /*is_outside=*/true, place);
     if (!has(local_workspaces.fallback))
       out.unused_workspaces =
-          RootState({}, target_, path).place(version, saved_.folder()).workspaces;
+          RootState({}, context_.target, path).place(version, saved_.folder()).workspaces;
     return out;
   }
 
@@ -253,7 +251,7 @@ class ProjectVersion {
     if (stays && !recorded.empty()) return next.files_.is_called(path) && !files_.is_called(path);
     // A hand-written root may get some of its files from the project.
     return (recorded.empty() && !stays) ||
-           std::ranges::none_of(configuration_of(saved_.with_own_files({path}), target_),
+           std::ranges::none_of(configuration_of(saved_.with_own_files({path}), context_.target),
                                 declares_objects);
   }
 
@@ -277,10 +275,9 @@ class ProjectVersion {
     return *shared_values_;
   }
 
+  const PreviewContext& context_;
   const SavedFolder& saved_;
   FolderPreview files_;
-  std::optional<Target> target_;
-  std::shared_ptr<FileIndex> index_;
   std::optional<SharedValues> shared_values_{};
   std::map<std::string, State> roots_{};
   std::set<std::string> hand_written_{};

@@ -47,7 +47,6 @@ class UnmanagedRoots {
         options_(options),
         history_(history),
         findings_(findings),
-        target_(options.write.target),
         generated_(assembly.order().begin(), assembly.order().end()) {
     for (const RootBackend& backend : backends) all_states_.add_root(backend, /*is_own=*/true);
     for (const auto& [path, content] : next)
@@ -75,7 +74,7 @@ class UnmanagedRoots {
   /// Returns both versions of the folder. A save that changes nothing may need neither.
   ProjectChange& change() {
     if (change_) return *change_;
-    PreviewContext context{saved_, target_, hidden_};
+    PreviewContext context{saved_, options_.write.target, hidden_};
     for (const auto& [path, content] : next_)
       if (FileName(path).is_configuration()) context.joined.insert(folder_of(path));
     return change_.emplace(assembly_, others_, next_, std::move(context));
@@ -130,7 +129,8 @@ class UnmanagedRoots {
         return !mentions({"backend", "cloud", "state_store"}, file) ||
                sources.contains(PathText(real_path(filesystem_path(own))));
       });
-      const RootBackend& backend = uncovered_.emplace_back(std::move(folder), target_);
+      const RootBackend& backend =
+          uncovered_.emplace_back(std::move(folder), options_.write.target);
       if (backend.block() || has_local_state(saved_.path_of(path)))
         all_states_.add_uncovered_root(backend);
     }
@@ -156,7 +156,7 @@ class UnmanagedRoots {
       }
     }
     for (auto& [folder, module] : written) {
-      if (RootBackend(std::move(module), target_).block() ||
+      if (RootBackend(std::move(module), options_.write.target).block() ||
           saved_.history().hand_written.contains(folder) || has_local_state(saved_.path_of(folder)))
         folders.insert(folder);
     }
@@ -174,7 +174,8 @@ class UnmanagedRoots {
     }
     for (const std::string& root : after.hand_written())
       all_states_.add_root(
-          states_.emplace_back(after.files().load(root).partial(), target_, root).backend(),
+          states_.emplace_back(after.files().load(root).partial(), options_.write.target, root)
+              .backend(),
           /*is_own=*/false);
     if (!states_.empty() && (saved_.has_lost_report() || saved_.is_mixed()))
       warn(
@@ -241,7 +242,6 @@ class UnmanagedRoots {
   const ProjectOptions& options_;
   History& history_;
   SaveFindings& findings_;
-  std::optional<Target> target_;
   std::set<std::string> generated_;
   /// The other folders that may be roots.
   std::set<std::string> others_{};
