@@ -27,6 +27,7 @@ namespace tfpp::detail {
 inline std::vector<RootBackend> backends_in(const SavedFolder& saved, const Assembly& assembly,
                                             const std::optional<Target>& target) {
   std::vector<RootBackend> backends;
+  backends.reserve(assembly.backends().size());
   for (const RootBackend& own : assembly.backends())
     backends.emplace_back(saved.with_own_files(own.root()), target);
   return backends;
