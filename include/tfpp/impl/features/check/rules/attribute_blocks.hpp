@@ -26,10 +26,9 @@ inline bool is_written_as_dynamic(const CheckedModule& module, BlockRef nested) 
 
 /// Finds the two uses of `dynamic` that Terraform accepts for a real block, but not for an
 /// attribute that looks like one. Without schemas, the table says what is such an attribute.
-class AttributeBlockCheck : public RuleCheck {
+class AttributeBlockCheck : public ContextCheck {
  public:
-  explicit AttributeBlockCheck(const RuleContext& context)
-      : RuleCheck(context), overrides_(context.overrides), scope_(context.scope) {}
+  using ContextCheck::ContextCheck;
 
   void on_block(const BlockView& block) override {
     if (block.label_count() != 2) return;
@@ -165,8 +164,6 @@ class AttributeBlockCheck : public RuleCheck {
     for_each_reference_in(BlockView(loop.dynamic).argument("for_each"), check);
   }
 
-  const Overrides& overrides_;
-  ModuleScope& scope_;
   std::set<std::string> overridden_{};
   /// What the current resource's loops outside attributes refer to.
   std::set<std::string> visible_{};

@@ -19,13 +19,9 @@ namespace tfpp::detail {
 /// schema of the resource. `PlanCheck` covers the steps after a splat or a computed index.
 ///
 /// @see https://github.com/hashicorp/terraform/blob/v1.11.4/internal/configs/configschema/validate_traversal.go
-class AttributePathCheck : public RuleCheck {
+class AttributePathCheck : public ContextCheck {
  public:
-  explicit AttributePathCheck(const RuleContext& context)
-      : RuleCheck(context),
-        overrides_(context.overrides),
-        scope_(context.scope),
-        has_schemas_(context.module.schemas().describes(context.module.merged())) {}
+  using ContextCheck::ContextCheck;
 
   /// Checks the `ignore_changes` of a top-level block.
   void on_block(const BlockView& block) override {
@@ -177,9 +173,7 @@ class AttributePathCheck : public RuleCheck {
     return {};
   }
 
-  const Overrides& overrides_;
-  ModuleScope& scope_;
-  bool has_schemas_;
+  bool has_schemas_ = module_.schemas().describes(module_.merged());
 };
 
 }  // namespace tfpp::detail

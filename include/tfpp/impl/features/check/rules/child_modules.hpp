@@ -30,15 +30,9 @@
 namespace tfpp::detail {
 
 /// Checks module calls against the variables, outputs and providers that they declare.
-class ChildModuleCheck : public RuleCheck {
+class ChildModuleCheck : public ContextCheck {
  public:
-  explicit ChildModuleCheck(const RuleContext& context)
-      : RuleCheck(context),
-        is_root_(context.is_root),
-        overrides_(context.overrides),
-        children_(context.children),
-        folders_(context.folders),
-        providers_(context.module) {}
+  using ContextCheck::ContextCheck;
 
   /// Reports the sources that lead nowhere. `ModuleSourceCheck` covers the form of those that are
   /// written out.
@@ -249,24 +243,16 @@ class ChildModuleCheck : public RuleCheck {
     problems_.add({rules::unknown_output, std::move(detail)}, expression.part(step));
   }
 
-  bool is_root_;
-  const Overrides& overrides_;
-  const ChildModules& children_;
-  ModuleFolders& folders_;
-  ModuleProviders providers_;
+  ModuleProviders providers_{module_};
   /// The modules for which `leads_to_provider` is false.
   std::unordered_set<const CheckedModule*> without_providers_{};
 };
 
 /// Reports the calls whose source is unknown or not installed, unless it already has an error. It
 /// must follow all rules about sources.
-class UncheckedCallCheck : public RuleCheck {
+class UncheckedCallCheck : public ContextCheck {
  public:
-  explicit UncheckedCallCheck(const RuleContext& context)
-      : RuleCheck(context),
-        overrides_(context.overrides),
-        children_(context.children),
-        folders_(context.folders) {}
+  using ContextCheck::ContextCheck;
 
   void on_finish() override {
     if (children_.unknown().empty() && children_.uninstalled().empty()) return;
@@ -303,10 +289,6 @@ class UncheckedCallCheck : public RuleCheck {
     // The line is not shown, because a URL may hold credentials.
     problems_.add_at_value(std::move(finding), part_of(one.call), true);
   }
-
-  const Overrides& overrides_;
-  const ChildModules& children_;
-  const ModuleFolders& folders_;
 };
 
 /// Finds modules that call themselves, directly or indirectly.

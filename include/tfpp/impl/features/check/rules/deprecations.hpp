@@ -33,13 +33,9 @@ inline void warn_if_deprecated(const BlockView& variable, const ValueReader& val
 }
 
 /// Checks the `deprecated` arguments of variables and outputs, and warns where these are used.
-class DeprecationCheck : public RuleCheck {
+class DeprecationCheck : public ContextCheck {
  public:
-  explicit DeprecationCheck(const RuleContext& context)
-      : RuleCheck(context),
-        is_root_(context.is_root),
-        overrides_(context.overrides),
-        children_(context.children) {}
+  using ContextCheck::ContextCheck;
 
   void on_block(const BlockView& block) override {
     const grammar::BlockType& row = block.row();
@@ -98,10 +94,6 @@ class DeprecationCheck : public RuleCheck {
                            "\" is deprecated.", deprecation_note(output)})},
                   expression.part(reference.begin_offset(), steps.end(name)), Severity::warning);
   }
-
-  bool is_root_;
-  const Overrides& overrides_;
-  const ChildModules& children_;
 };
 
 }  // namespace tfpp::detail

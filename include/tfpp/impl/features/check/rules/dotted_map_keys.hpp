@@ -12,10 +12,9 @@ namespace tfpp::detail {
 
 /// Warns about `tags.Name` in `ignore_changes`. Terraform accepts the dot, but on a map it silently
 /// skips the entry. Only `tags["Name"]` works.
-class DottedMapKeyCheck : public RuleCheck {
+class DottedMapKeyCheck : public ContextCheck {
  public:
-  explicit DottedMapKeyCheck(const RuleContext& context)
-      : RuleCheck(context), overrides_(context.overrides) {}
+  using ContextCheck::ContextCheck;
 
   void on_block(const BlockView& block) override {
     constexpr std::string_view argument = "ignore_changes";
@@ -55,8 +54,6 @@ class DottedMapKeyCheck : public RuleCheck {
     problems_.add({rules::dotted_map_key, dotted_key_advice(text_in(entry), steps, key)},
                   part_of(entry), Severity::warning);
   }
-
-  const Overrides& overrides_;
 };
 
 }  // namespace tfpp::detail

@@ -25,10 +25,9 @@ namespace tfpp::detail {
 
 /// Evaluates the expressions that `terraform validate` evaluates, as far as their values are known,
 /// and reports the errors.
-class EvaluationCheck : public RuleCheck {
+class EvaluationCheck : public ContextCheck {
  public:
-  explicit EvaluationCheck(const RuleContext& context)
-      : RuleCheck(context), overrides_(context.overrides), scope_(context.scope) {}
+  using ContextCheck::ContextCheck;
 
   void on_finish() override {
     // Override files come last.
@@ -296,8 +295,6 @@ class EvaluationCheck : public RuleCheck {
   void report(const ValueReader& value, const std::optional<Finding>& problem) {
     if (problem) problems_.add(*problem, part_of(value), problem->severity);
   }
-  const Overrides& overrides_;
-  ModuleScope& scope_;
   ProviderBodyCheck provider_bodies_{module_, overrides_, scope_, problems_};
   /// The addresses of the variables whose default was rejected.
   std::unordered_set<std::string> invalid_defaults_{};

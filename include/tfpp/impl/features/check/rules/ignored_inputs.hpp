@@ -17,14 +17,9 @@
 namespace tfpp::detail {
 
 /// Finds the attributes that the type of a variable discards, in module calls and variable files.
-class IgnoredInputCheck : public RuleCheck {
+class IgnoredInputCheck : public ContextCheck {
  public:
-  explicit IgnoredInputCheck(const RuleContext& context)
-      : RuleCheck(context),
-        is_root_(context.is_root),
-        children_(context.children),
-        overrides_(context.overrides),
-        scope_(context.scope) {}
+  using ContextCheck::ContextCheck;
 
   void on_finish() override {
     children_.for_each_readable_call([&](const BlockView& call, const CheckedModule& child) {
@@ -98,10 +93,6 @@ class IgnoredInputCheck : public RuleCheck {
     problems_.add_at_value(std::move(finding), part_of(place), is_secret_variable(variable_));
   }
 
-  bool is_root_;
-  const ChildModules& children_;
-  const Overrides& overrides_;
-  ModuleScope& scope_;
   /// The variable that is being checked, and the slips in the expressions for it.
   BlockView variable_{};
   std::set<std::string> reported_{};

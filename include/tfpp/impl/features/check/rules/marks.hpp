@@ -19,14 +19,9 @@ namespace tfpp::detail {
 
 /// Finds sensitive and ephemeral values in positions that forbid them. `EvaluationCheck` covers
 /// `count` and `for_each`, and `AttributeCheck` the arguments of resources.
-class MarkCheck : public RuleCheck {
+class MarkCheck : public ContextCheck {
  public:
-  explicit MarkCheck(const RuleContext& context)
-      : RuleCheck(context),
-        is_root_(context.is_root),
-        children_(context.children),
-        overrides_(context.overrides),
-        scope_(context.scope) {}
+  using ContextCheck::ContextCheck;
 
   void on_finish() override {
     for (const CheckedFile& file : module_.files()) {
@@ -128,11 +123,6 @@ class MarkCheck : public RuleCheck {
       problems_.add(ephemeral_argument(module_, call, argument.name), part_of(value));
     }
   }
-
-  bool is_root_;
-  const ChildModules& children_;
-  const Overrides& overrides_;
-  ModuleScope& scope_;
 };
 
 }  // namespace tfpp::detail

@@ -12,13 +12,9 @@
 namespace tfpp::detail {
 
 /// Evaluates the arguments of module calls and checks them against the child's variables.
-class ModuleArgumentCheck : public RuleCheck {
+class ModuleArgumentCheck : public ContextCheck {
  public:
-  explicit ModuleArgumentCheck(const RuleContext& context)
-      : RuleCheck(context),
-        children_(context.children),
-        overrides_(context.overrides),
-        scope_(context.scope) {}
+  using ContextCheck::ContextCheck;
 
   void on_finish() override {
     children_.for_each_readable_call([&](const BlockView& call, const CheckedModule& child) {
@@ -50,9 +46,6 @@ class ModuleArgumentCheck : public RuleCheck {
                               part_of(call), problems_);
   }
 
-  const ChildModules& children_;
-  const Overrides& overrides_;
-  ModuleScope& scope_;
   std::unordered_map<const CheckedModule*, std::unique_ptr<GivenValues>> variables_{};
 };
 

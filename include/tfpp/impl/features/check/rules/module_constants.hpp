@@ -23,10 +23,9 @@ namespace tfpp::detail {
 /// depend only on `const` variables and on local values derived from them. Applies to the versions
 /// of Terraform that evaluate these arguments; OpenTofu accepts any variable. The same holds for
 /// the values that a call passes to `const` variables.
-class ModuleConstantCheck : public RuleCheck {
+class ModuleConstantCheck : public ContextCheck {
  public:
-  explicit ModuleConstantCheck(const RuleContext& context)
-      : RuleCheck(context), overrides_(context.overrides), children_(context.children) {}
+  using ContextCheck::ContextCheck;
 
   void on_block(const BlockView& block) override {
     if (!is_evaluated()) return;
@@ -206,8 +205,6 @@ class ModuleConstantCheck : public RuleCheck {
     return locals_[std::string(name)] = is_unknown_value;
   }
 
-  const Overrides& overrides_;
-  const ChildModules& children_;
   /// For each visited local value, whether it is certain to be unknown.
   std::unordered_map<std::string, bool> locals_{};
   std::size_t depth_ = 0;

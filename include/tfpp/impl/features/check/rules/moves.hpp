@@ -16,9 +16,9 @@ namespace tfpp::detail {
 
 /// Checks `moved` and `removed` blocks against the configuration and against each other, as
 /// Terraform does when it plans.
-class MoveCheck : public RuleCheck {
+class MoveCheck : public ContextCheck {
  public:
-  explicit MoveCheck(const RuleContext& context) : RuleCheck(context), context_(context) {}
+  using ContextCheck::ContextCheck;
 
   void on_start() override {
     bool has_moves = false;
@@ -34,9 +34,9 @@ class MoveCheck : public RuleCheck {
     if (!has_moves) return;
     MoveFindings findings(tree());
     findings.add(tree().root());
-    for (CheckProblem& problem : findings.problems(0, !context_.is_root)) {
+    for (CheckProblem& problem : findings.problems(0, !is_root_)) {
       // `CallFlowCheck` reports an error instead if it finds an instance.
-      if (!context_.is_root && problem.severity == Severity::error &&
+      if (!is_root_ && problem.severity == Severity::error &&
           !problem.violates(rules::move_cycle)) {
         problem.severity = Severity::warning;
         problem.detail += " A plan fails if this module has an instance.";
@@ -46,9 +46,7 @@ class MoveCheck : public RuleCheck {
   }
 
  private:
-  InstanceTree& tree() {
-    return tree_ ? *tree_ : tree_.emplace(module_, context_.folders, context_.is_root);
-  }
+  InstanceTree& tree() { return tree_ ? *tree_ : tree_.emplace(module_, folders_, is_root_); }
 
   /// Terraform destroys an object that is moved to an undeclared address. A save notices that in
   /// local modules, but it does not read the installed ones.
@@ -67,7 +65,7 @@ class MoveCheck : public RuleCheck {
         problem = problem_at(declared, prefix_of(*to, i + 1), is_last ? &*from : nullptr);
       if (!declared || !to->steps[i].is_module()) break;
       const ModuleFolder* const child =
-          context_.folders.locate(*module, declared, text_in(declared.argument("source"))).folder;
+          folders_.locate(*module, declared, text_in(declared.argument("source"))).folder;
       if (child == nullptr || child->module() == nullptr) return;
       is_installed = is_installed || (child->is_installed() && !is_last);
       module = child->module();
@@ -131,7 +129,7 @@ class MoveCheck : public RuleCheck {
     const CheckedModule* module = &module_;
     BlockView declared;
     for (const InstanceAddress::Step& step : from->steps) {
-      if (declared) module = context_.folders.child_of(*module, declared);
+      if (declared) module = folders_.child_of(*module, declared);
       declared = module == nullptr ? BlockView() : block_named(*module, step);
       if (!declared) return;
     }
@@ -146,7 +144,6 @@ class MoveCheck : public RuleCheck {
                     : tree().facts_of(*module).in_file(declared, part_of(declared)));
   }
 
-  const RuleContext& context_;
   std::optional<CertainValues> tree_{};
   /// Where the `moved` and `removed` blocks of each module start.
   std::map<const CheckedModule*, AddressTree> starts_{};

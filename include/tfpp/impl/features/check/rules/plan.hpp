@@ -24,14 +24,14 @@ namespace tfpp::detail {
 /// Finds errors that appear only once the instances and types of resources are known. They pass
 /// `terraform validate` but fail every plan. In a block that may have no instances, such as any
 /// block of a child module, only type errors are reported, as warnings.
-class PlanCheck : public RuleCheck {
+class PlanCheck : public ContextCheck {
  public:
-  explicit PlanCheck(const RuleContext& context) : RuleCheck(context), context_(context) {}
+  using ContextCheck::ContextCheck;
 
   /// Runs the check in linear time.
   /// @pre All validation rules have run.
   void on_finish() override {
-    if (!context_.is_root && problems_.is_disabled(rules::planned_value)) return;
+    if (!is_root_ && problems_.is_disabled(rules::planned_value)) return;
     if (!(knows_instances() && has_instances()) && !module_.schemas().describes(module_.merged()))
       return;
     for (const CheckProblem& problem : problems_.list()) {
@@ -43,7 +43,7 @@ class PlanCheck : public RuleCheck {
 
  private:
   [[nodiscard]] bool knows_instances() const noexcept {
-    return context_.is_root && !module_.is_for_opentofu();
+    return is_root_ && !module_.is_for_opentofu();
   }
 
   /// Returns false if the same rule has already been reported at the same location.
@@ -65,9 +65,8 @@ class PlanCheck : public RuleCheck {
   }
 
   [[nodiscard]] RuleContext context_with(ModuleScope& scope, CheckProblems& found) const {
-    return {module_, context_.is_root,  context_.root,    context_.overrides,
-            scope,   context_.children, context_.folders, context_.disabled,
-            found};
+    return {module_,   is_root_, context_.root,     overrides_, scope,
+            children_, folders_, context_.disabled, found};
   }
 
   /// Returns whether an output is sensitive only through an instance that may not be read.
@@ -75,7 +74,7 @@ class PlanCheck : public RuleCheck {
     if (!problem.violates(rules::sensitive_output) || !tree.has_assumed_mark()) return false;
     if (!exposed_) {
       CheckProblems found(context_.disabled);
-      TypedValues certain(module_, context_.folders, context_.is_root, found);
+      TypedValues certain(module_, folders_, is_root_, found);
       certain.assume_no_marks();
       TypedValues::RuleScope scope(certain);
       MarkCheck(context_with(scope, found)).on_finish();
@@ -91,7 +90,7 @@ class PlanCheck : public RuleCheck {
     if (problem.violates(rules::sensitive_output) || !tree.has_approximated()) return false;
     if (!wrong_without_instances_) {
       CheckProblems found(context_.disabled);
-      TypedValues empty(module_, context_.folders, context_.is_root, found);
+      TypedValues empty(module_, folders_, is_root_, found);
       empty.assume_no_instances();
       TypedValues::RuleScope scope(empty);
       evaluate_all(empty, context_with(scope, found));
@@ -109,12 +108,12 @@ class PlanCheck : public RuleCheck {
 
   void check_values() {
     CheckProblems found(context_.disabled);
-    TypedValues tree(module_, context_.folders, context_.is_root, found);
+    TypedValues tree(module_, folders_, is_root_, found);
     TypedValues::RuleScope scope(tree);
     const RuleContext in_plan = context_with(scope, found);
     // `report_value` would drop what these find in the other cases.
     if (!problems_.is_disabled(rules::planned_value)) evaluate_all(tree, in_plan);
-    if (context_.is_root) {
+    if (is_root_) {
       MarkCheck(in_plan).on_finish();
       for (const BlockView& block : tree.root().facts.blocks)
         TriggerFindings::report(tree, tree.root(), block);
@@ -135,7 +134,7 @@ class PlanCheck : public RuleCheck {
     const bool is_about_types = problem.violates(rules::argument_type, rules::unsupported_attribute,
                                                  rules::sensitive_output);
     const bool is_certain =
-        problem.severity == Severity::error && context_.is_root && is_planned(tree, problem.part) &&
+        problem.severity == Severity::error && is_root_ && is_planned(tree, problem.part) &&
         !rests_on_assumed_mark(tree, problem) && !rests_on_instances(tree, problem);
     if (!is_about_types && !(is_certain && knows_instances())) return;
     if (!problem.violates(rules::sensitive_output)) problem.rule = &rules::planned_value;
@@ -169,7 +168,6 @@ class PlanCheck : public RuleCheck {
     return tree.instances(tree.root(), module_.merged_block(block)).list.has_any();
   }
 
-  const RuleContext& context_;
   /// Values for which another rule has already reported an error.
   std::unordered_set<NodeRef, NodeHash> reported_{};
   /// The outputs that are sensitive without any assumed mark.

@@ -23,13 +23,9 @@ namespace tfpp::detail {
 /// validate` accepts them because it skips unknown values.
 ///
 /// Only expressions that every plan evaluates are checked, so this applies to the root module.
-class PlannedTypeCheck : public RuleCheck {
+class PlannedTypeCheck : public ContextCheck {
  public:
-  explicit PlannedTypeCheck(const RuleContext& context)
-      : RuleCheck(context),
-        overrides_(context.overrides),
-        scope_(context.scope),
-        children_(context.children) {}
+  using ContextCheck::ContextCheck;
 
   void on_finish() override {
     for (const CheckedFile& file : module_.files()) {
@@ -194,9 +190,6 @@ class PlannedTypeCheck : public RuleCheck {
                   part_of(value, part));
   }
 
-  const Overrides& overrides_;
-  ModuleScope& scope_;
-  const ChildModules& children_;
   PlanKnowledge knowledge_{scope_};
   PlannedOperandCheck operands_{scope_, knowledge_, problems_};
   HarmlessReferences harmless_{};

@@ -20,14 +20,10 @@
 namespace tfpp::detail {
 
 /// Checks provider requirements and references to provider configurations.
-class ProviderCheck : public RuleCheck {
+class ProviderCheck : public ContextCheck {
  public:
   /// Takes time linear in the number of requirements and provider configurations.
-  explicit ProviderCheck(const RuleContext& context)
-      : RuleCheck(context),
-        is_root_(context.is_root),
-        root_(context.root),
-        folders_(context.folders) {
+  explicit ProviderCheck(const RuleContext& context) : ContextCheck(context) {
     for_each_requirement(module_.merged(), [&](std::string_view name, const ValueReader& value) {
       take_aliases(value);
       names_.emplace(module_.provider_key({name, {}}), name);
@@ -185,7 +181,7 @@ class ProviderCheck : public RuleCheck {
         passed_ = std::move(common);
       }
     };
-    add_calls(root_);
+    add_calls(context_.root);
     // Following a call can load another folder.
     for (std::size_t i = 0; i < folders_.size(); ++i)
       if (folders_[i].module() != nullptr) add_calls(*folders_[i].module());
@@ -251,9 +247,6 @@ class ProviderCheck : public RuleCheck {
 
   /// The version constraints that no override file has replaced.
   std::unordered_set<std::string> constraints_{};
-  bool is_root_;
-  const CheckedModule& root_;
-  ModuleFolders& folders_;
   std::optional<std::set<ProviderKey>> passed_{};
   /// Requirements by source address.
   std::map<ProviderKey, Requirement> required_{};

@@ -59,4 +59,20 @@ class RuleCheck {
   CheckProblems& problems_;      // NOLINT(misc-non-private-member-variables-in-classes)
 };
 
+/// The base of the rules that need more of the context than the module.
+class ContextCheck : public RuleCheck {
+ public:
+  explicit ContextCheck(const RuleContext& context) : RuleCheck(context), context_(context) {}
+
+ protected:
+  // NOLINTBEGIN(misc-non-private-member-variables-in-classes)
+  const RuleContext& context_;
+  bool is_root_ = context_.is_root;
+  const Overrides& overrides_ = context_.overrides;
+  ModuleScope& scope_ = context_.scope;
+  const ChildModules& children_ = context_.children;
+  ModuleFolders& folders_ = context_.folders;
+  // NOLINTEND(misc-non-private-member-variables-in-classes)
+};
+
 }  // namespace tfpp::detail

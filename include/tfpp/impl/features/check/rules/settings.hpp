@@ -14,10 +14,9 @@
 namespace tfpp::detail {
 
 /// Checks the `terraform` blocks of a module against the target version.
-class SettingsCheck : public RuleCheck {
+class SettingsCheck : public ContextCheck {
  public:
-  explicit SettingsCheck(const RuleContext& context)
-      : RuleCheck(context), is_root_(context.is_root) {}
+  using ContextCheck::ContextCheck;
 
   /// Takes time linear in the size of the `terraform` blocks.
   void on_start() override {
@@ -116,8 +115,6 @@ class SettingsCheck : public RuleCheck {
     return out;
   }
 
-  /// Whether Terraform uses the module's backend.
-  bool is_root_;
   bool is_overridden_ = false;
 };
 

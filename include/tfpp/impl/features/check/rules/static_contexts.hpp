@@ -46,13 +46,9 @@ inline std::unordered_set<std::string> static_variables(const CheckedModule& mod
 /// module call, the `for_each` of a provider, and the settings of the backend and of encryption.
 /// They cannot refer to resources or module outputs, not even in a branch that is not taken.
 /// Neither can the arguments that a local module uses for such values.
-class StaticContextCheck : public RuleCheck {
+class StaticContextCheck : public ContextCheck {
  public:
-  explicit StaticContextCheck(const RuleContext& context)
-      : RuleCheck(context),
-        is_root_(context.is_root),
-        children_(context.children),
-        scope_(context.scope) {}
+  using ContextCheck::ContextCheck;
 
   /// Visits each local value at most once.
   void on_expression(const CheckedExpression& expression) override {
@@ -124,9 +120,6 @@ class StaticContextCheck : public RuleCheck {
          "the value is needed here"});
   }
 
-  bool is_root_;
-  const ChildModules& children_;
-  ModuleScope& scope_;
   std::unordered_set<std::string> locals_{};
   std::vector<ValueReader> pending_{};
   std::unordered_map<const CheckedModule*, std::unordered_set<std::string>> variables_{};

@@ -18,13 +18,9 @@ namespace tfpp::detail {
 /// Identifies the parts of a module that Terraform does not evaluate, such as unused provider
 /// configurations and connections. Errors in them deserve only a warning. So do evaluation errors
 /// in the message of a variable validation, which Terraform tolerates in JSON.
-class UnevaluatedParts : public RuleCheck {
+class UnevaluatedParts : public ContextCheck {
  public:
-  explicit UnevaluatedParts(const RuleContext& context)
-      : RuleCheck(context),
-        is_root_(context.is_root),
-        scope_(context.scope),
-        providers_(context.module, context.children.lookup()) {}
+  using ContextCheck::ContextCheck;
 
   /// Downgrades the errors in unevaluated parts to warnings. Custom rules apply everywhere, so
   /// their errors are kept.
@@ -191,11 +187,9 @@ class UnevaluatedParts : public RuleCheck {
     return name;
   }
 
-  bool is_root_;
-  ModuleScope& scope_;
   /// For each top-level block, the contents that may not be generated, in order.
   std::unordered_map<NodeRef, std::vector<DocumentPart>, NodeHash> latent_{};
-  ProviderUsage providers_;
+  ProviderUsage providers_{module_, children_.lookup()};
   std::unordered_map<NodeRef, Connections, NodeHash> connections_{};
   /// The providers of the module's resources; collected on first use.
   std::optional<std::set<std::string_view>> local_names_{};
