@@ -37,8 +37,8 @@ class ModuleFacts {
   const std::vector<BlockView>& written(const grammar::BlockType& row) {
     const auto [known, is_new] = written_.try_emplace(row.name);
     if (!is_new) return known->second;
-    for (const CheckedFile& file : module.files()) {
-      if (file.is_override || file.document->kind() != FileKind::configuration) continue;
+    for (const CheckedFile& file : module.files(FileKind::configuration)) {
+      if (file.is_override) continue;
       for (const BlockView& block : file.document->blocks(row.name)) known->second.push_back(block);
     }
     return known->second;
@@ -71,9 +71,8 @@ class ModuleFacts {
   std::map<std::string, std::vector<BlockView>>& sources() {
     if (!sources_.empty()) return sources_;
     for (const bool is_override : {false, true}) {
-      for (const CheckedFile& file : module.files()) {
-        if (file.is_override != is_override || file.document->kind() != FileKind::configuration)
-          continue;
+      for (const CheckedFile& file : module.files(FileKind::configuration)) {
+        if (file.is_override != is_override) continue;
         for (const BlockView& block : file.document->blocks()) {
           if (!is_override || block.label_count() != 0) sources_[key_of(block)].push_back(block);
           if (block.row() != grammar::check_block) continue;

@@ -54,8 +54,8 @@ class ChildModules {
   /// @param folders the cache that loads the child modules
   ChildModules(const CheckedModule& module, const Overrides& overrides, ModuleFolders& folders)
       : module_(module), overrides_(overrides), folders_(folders) {
-    for (const CheckedFile& file : module.files()) {
-      if (file.document->kind() != FileKind::configuration || file.is_override) continue;
+    for (const CheckedFile& file : module.files(FileKind::configuration)) {
+      if (file.is_override) continue;
       for (const BlockView& block : file.document->blocks()) {
         if (block.row() == grammar::module_block) find_child(block);
       }

@@ -75,6 +75,7 @@ class CheckedModule {
 
   [[nodiscard]] const Document& merged() const noexcept { return merged_; }
   [[nodiscard]] const std::vector<CheckedFile>& files() const noexcept { return files_; }
+  [[nodiscard]] std::vector<CheckedFile> files(FileKind kind) const;
   /// Returns the file and the top-level block that contain `part`. Logarithmic.
   [[nodiscard]] DocumentIndex::Found around(const DocumentPart& part) const {
     return documents_.find(part.node);

@@ -57,6 +57,13 @@ TFPP_INLINE CheckedModule::CheckedModule(const Document& merged, std::vector<Che
   }
 }
 
+TFPP_INLINE std::vector<CheckedFile> CheckedModule::files(FileKind kind) const {
+  std::vector<CheckedFile> out;
+  for (const CheckedFile& file : files_)
+    if (file.document->kind() == kind) out.push_back(file);
+  return out;
+}
+
 TFPP_INLINE ProviderKey CheckedModule::provider_key(const ProviderName& provider) const {
   const auto found = provider_sources_.find(std::string(provider.name));
   const std::string source = found == provider_sources_.end()

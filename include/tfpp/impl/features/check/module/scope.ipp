@@ -24,8 +24,7 @@ TFPP_INLINE ModuleScope::ModuleScope(const CheckedModule& module, const Override
       place_(std::move(place)),
       files_(place_.root),
       budget_(budget_for(module)) {
-  for (const CheckedFile& file : module.files()) {
-    if (file.document->kind() != FileKind::configuration) continue;
+  for (const CheckedFile& file : module.files(FileKind::configuration)) {
     for (const BlockView& block : file.document->blocks(grammar::locals_block.name)) {
       for (const ArgumentView& local : block.arguments()) {
         if (!overrides.replace(block, local.name))

@@ -120,10 +120,8 @@ TFPP_INLINE bool UnreadParts::is_in_replaced_connection_argument(const Diagnosti
 
 TFPP_INLINE UnreadParts::Position UnreadParts::position_of(const SourceRange& range) {
   if (named_.empty()) {
-    for (const CheckedFile& file : module_.files()) {
-      if (file.document->kind() == FileKind::configuration)
-        named_.emplace(DocumentAccess::source(*file.document).name, file.document);
-    }
+    for (const CheckedFile& file : module_.files(FileKind::configuration))
+      named_.emplace(DocumentAccess::source(*file.document).name, file.document);
   }
   const auto found = named_.find(range.file);
   return found == named_.end() ? Position() : position_in(*found->second, range.start.offset);

@@ -109,8 +109,7 @@ class ChildModuleCheck : public ContextCheck {
 
   /// Reports blocks that belong only in a root module.
   void check_as_child() {
-    for (const CheckedFile& file : module_.files()) {
-      if (file.document->kind() != FileKind::configuration) continue;
+    for (const CheckedFile& file : module_.files(FileKind::configuration)) {
       for (const BlockView& block : file.document->blocks()) {
         if (block.row() == grammar::import_block) check_nested_import(block);
         for (const BlockView& backend : block.static_blocks(grammar::backend_block.name)) {

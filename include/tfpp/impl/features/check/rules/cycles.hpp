@@ -91,8 +91,7 @@ class CycleCheck : public RuleCheck {
         overrides_(overrides),
         children_(children),
         supplied_(std::move(supplied)) {
-    for (const CheckedFile& file : module.files()) {
-      if (file.document->kind() != FileKind::configuration) continue;
+    for (const CheckedFile& file : module.files(FileKind::configuration)) {
       for (const BlockView& block : file.document->blocks()) add_implied(block);
     }
   }
@@ -325,8 +324,7 @@ class CycleCheck : public RuleCheck {
     const Overrides overrides(child);
     CheckProblems ignored;
     CycleCheck inner(child, overrides, nullptr, ignored, supplied_);
-    for (const CheckedFile& file : child.files()) {
-      if (file.document->kind() != FileKind::configuration) continue;
+    for (const CheckedFile& file : child.files(FileKind::configuration)) {
       visit_values(*file.document, [&](const ValuePosition& position) {
         with_syntax_of(position.value, position.is_key, [&](const SyntaxTree& tree) {
           inner.on_expression({position, role_at(position), tree});

@@ -30,8 +30,7 @@ class EncryptionCheck : public RuleCheck {
 
   /// Checks every `encryption` block, in linear time.
   void on_start() override {
-    for (const CheckedFile& file : module_.files()) {
-      if (file.document->kind() != FileKind::configuration) continue;
+    for (const CheckedFile& file : module_.files(FileKind::configuration)) {
       for (const BlockView& encryption : blocks_of(*file.document))
         for (const BlockView& block : encryption.blocks()) check_block(block);
     }

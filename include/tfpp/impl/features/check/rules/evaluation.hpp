@@ -32,15 +32,11 @@ class EvaluationCheck : public ContextCheck {
   void on_finish() override {
     // Override files come last.
     for (const bool is_override : {false, true}) {
-      for (const CheckedFile& file : module_.files()) {
-        const bool is_configuration = file.document->kind() == FileKind::configuration;
-        if (is_configuration && file.is_override == is_override)
-          check_file(*file.document, is_override);
-      }
+      for (const CheckedFile& file : module_.files(FileKind::configuration))
+        if (file.is_override == is_override) check_file(*file.document, is_override);
     }
-    for (const CheckedFile& file : module_.files()) {
-      if (file.document->kind() == FileKind::query && !is_planning_) check_query(*file.document);
-    }
+    for (const CheckedFile& file : module_.files(FileKind::query))
+      if (!is_planning_) check_query(*file.document);
     for (const NodeRef value : scope_.too_costly())
       if (module_.around({value}).block()) problems_.add(out_of_steps({value}, "This value"));
     for (const NodeRef value : scope_.with_absolute_path())

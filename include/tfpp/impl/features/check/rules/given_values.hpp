@@ -79,8 +79,7 @@ class GivenValues {
  public:
   explicit GivenValues(const CheckedModule& module)
       : module_(module), overrides_(module), scope_(module, overrides_) {
-    for (const CheckedFile& file : module.files()) {
-      if (file.document->kind() != FileKind::configuration) continue;
+    for (const CheckedFile& file : module.files(FileKind::configuration)) {
       for (const BlockView& block : file.document->blocks()) {
         if (block.row() != grammar::variable_block) continue;
         Variable& variable = variables_[std::string(block.label(0))];

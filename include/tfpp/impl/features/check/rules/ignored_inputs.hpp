@@ -27,8 +27,8 @@ class IgnoredInputCheck : public ContextCheck {
         if (grammar::find_argument(call.row(), argument.name) == nullptr)
           check(child, argument.name, overrides_.get(call, argument));
     });
-    for (const CheckedFile& file : module_.files()) {
-      if (!is_root_ || file.document->kind() != FileKind::variables) continue;
+    if (!is_root_) return;
+    for (const CheckedFile& file : module_.files(FileKind::variables)) {
       for (const ArgumentView& value : DocumentAccess::header(*file.document).view().arguments())
         check(module_, value.name, value.value);
     }

@@ -24,8 +24,8 @@ class MarkCheck : public ContextCheck {
   using ContextCheck::ContextCheck;
 
   void on_finish() override {
-    for (const CheckedFile& file : module_.files()) {
-      if (file.document->kind() != FileKind::configuration || file.is_override) continue;
+    for (const CheckedFile& file : module_.files(FileKind::configuration)) {
+      if (file.is_override) continue;
       for (const BlockView& block : file.document->blocks()) {
         if (problems_.is_full()) return;
         check(block);

@@ -143,11 +143,7 @@ class ModulesUnderTest {
   }
   /// Returns false for a directory with only test files, because their module is elsewhere.
   [[nodiscard]] bool is_in_its_folder() const {
-    const std::vector<CheckedFile>& files = module_.files();
-    return !module_.folder().empty() &&
-           std::any_of(files.begin(), files.end(), [](const CheckedFile& file) {
-             return file.document->kind() == FileKind::configuration;
-           });
+    return !module_.folder().empty() && !module_.files(FileKind::configuration).empty();
   }
 
   const CheckedModule& module_;

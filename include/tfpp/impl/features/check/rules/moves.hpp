@@ -22,8 +22,7 @@ class MoveCheck : public ContextCheck {
 
   void on_start() override {
     bool has_moves = false;
-    for (const CheckedFile& file : module_.files()) {
-      if (file.document->kind() != FileKind::configuration) continue;
+    for (const CheckedFile& file : module_.files(FileKind::configuration)) {
       for (const BlockView& block : file.document->blocks(grammar::moved_block.name)) {
         has_moves = true;
         check_target(block);

@@ -28,8 +28,7 @@ class PlannedTypeCheck : public ContextCheck {
   using ContextCheck::ContextCheck;
 
   void on_finish() override {
-    for (const CheckedFile& file : module_.files()) {
-      if (file.document->kind() != FileKind::configuration) continue;
+    for (const CheckedFile& file : module_.files(FileKind::configuration)) {
       for (const BlockView& block : file.document->blocks()) check_block(block);
     }
   }

@@ -20,17 +20,15 @@ class SettingsCheck : public ContextCheck {
 
   /// Takes time linear in the size of the `terraform` blocks.
   void on_start() override {
-    for (const CheckedFile& file : module_.files()) {
-      if (file.document->kind() == FileKind::configuration && file.is_override)
-        is_overridden_ = is_overridden_ || has_required_version(*file.document);
-    }
-    for (const CheckedFile& file : module_.files()) {
-      if (file.document->kind() != FileKind::configuration) continue;
+    bool is_overridden = false;
+    for (const CheckedFile& file : module_.files(FileKind::configuration))
+      if (file.is_override && has_required_version(*file.document)) is_overridden = true;
+    for (const CheckedFile& file : module_.files(FileKind::configuration)) {
       for (const BlockView& block : file.document->blocks(grammar::terraform_block.name)) {
         check_experiments(block);
         if (is_root_) check_backend(block);
         // A `required_version` in an override file replaces all others.
-        if (file.is_override || !is_overridden_) check_required_version(block);
+        if (file.is_override || !is_overridden) check_required_version(block);
       }
     }
   }
@@ -114,8 +112,6 @@ class SettingsCheck : public ContextCheck {
     if (is_written_number(value)) append_decimal(out, SignificantDigits(value.as_number_text()));
     return out;
   }
-
-  bool is_overridden_ = false;
 };
 
 }  // namespace tfpp::detail

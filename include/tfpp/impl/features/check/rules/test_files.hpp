@@ -84,16 +84,14 @@ class TestFileCheck : public RuleCheck {
  public:
   explicit TestFileCheck(const RuleContext& context)
       : RuleCheck(context), modules_(context.module, context.folders, context.problems) {
-    for (const CheckedFile& file : module_.files()) {
-      if (file.document->kind() != FileKind::variables) continue;
+    for (const CheckedFile& file : module_.files(FileKind::variables)) {
       for (const ArgumentView& value : DocumentAccess::header(*file.document).view().arguments())
         given_.insert(value.name);
     }
   }
 
   void on_finish() override {
-    for (const CheckedFile& file : module_.files()) {
-      if (file.document->kind() != FileKind::test) continue;
+    for (const CheckedFile& file : module_.files(FileKind::test)) {
       const TestFileNames names(*file.document, modules_);
       for (const BlockView& block : file.document->blocks()) check(names, block);
     }

@@ -20,8 +20,8 @@ class UnusedCheck : public RuleCheck {
     if (!module_.is_whole()) return;
     for (const CheckedFile& file : module_.files())
       for (const BlockView& block : file.document->blocks()) collect(block);
-    for (const CheckedFile& file : module_.files()) {
-      if (file.document->kind() != FileKind::configuration || file.is_override) continue;
+    for (const CheckedFile& file : module_.files(FileKind::configuration)) {
+      if (file.is_override) continue;
       for (const BlockView& block : file.document->blocks()) check(block);
     }
   }

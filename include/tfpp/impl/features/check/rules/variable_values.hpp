@@ -18,8 +18,7 @@ class VariableValueCheck : public RuleCheck {
       : RuleCheck(context), effective_(context.module.files()) {}
 
   void on_finish() override {
-    for (const CheckedFile& file : module_.files()) {
-      if (file.document->kind() != FileKind::variables) continue;
+    for (const CheckedFile& file : module_.files(FileKind::variables)) {
       check_declarations(*file.document);
       if (module_.is_whole()) check(*file.document);
     }
