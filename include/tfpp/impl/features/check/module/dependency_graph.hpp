@@ -41,7 +41,9 @@ class DependencyGraph {
 
   [[nodiscard]] const std::vector<Edge>& edges() const noexcept { return edges_; }
 
-  void add(Node from, Node to, const DocumentPart& part) { edges_.push_back({from, to, part}); }
+  void add(std::string_view from, std::string_view to, const DocumentPart& part) {
+    edges_.push_back({node(from), node(to), part});
+  }
 
   /// Returns the edges of each cycle that `Digraph::cycles` finds. Linear.
   [[nodiscard]] std::vector<std::vector<Edge>> cycles() const {

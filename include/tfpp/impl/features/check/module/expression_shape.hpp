@@ -3,6 +3,7 @@
 
 #include <tfpp/api/document/expr/visit.hpp>
 #include <tfpp/impl/features/check/module/value_references.hpp>
+#include <tfpp/impl/features/functions/evaluator/certain_references.hpp>
 #include <tfpp/impl/language/grammar/function_table.hpp>
 
 namespace tfpp::detail {
@@ -41,8 +42,7 @@ struct ExpressionShape {
     using enum SyntaxKind;
     for (const SyntaxKind kind : {template_if, for_tuple, for_object, template_for, splat})
       has_open_branch = has_open_branch || node.kind() == kind;
-    if (node.op() == SyntaxOperator::logical_and || node.op() == SyntaxOperator::logical_or)
-      has_open_branch = true;
+    if (is_and_or(node)) has_open_branch = true;
     const BuiltInFunction* function =
         node.kind() == call ? find_function(without_core(node.text())) : nullptr;
     if (function != nullptr && function->traits.catches_errors) has_open_branch = true;

@@ -14,6 +14,7 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
+#include <tfpp/impl/document/expr/reference_walk.hpp>
 #include <tfpp/impl/document/view/block_finder.hpp>
 #include <tfpp/impl/features/check/module/document_index.hpp>
 #include <tfpp/impl/features/check/module/views.hpp>
@@ -46,6 +47,12 @@ struct ProviderKey {
 /// Returns whether two grammar rows have the same block type name, wherever they are nested.
 inline bool is_row_named(const grammar::BlockType& row, const grammar::BlockType& like) noexcept {
   return row.name == like.name;
+}
+
+/// Returns whether a row is that of a top-level resource of any mode, or of a module call.
+inline bool is_resource_or_call(const grammar::BlockType& row) noexcept {
+  return row == grammar::resource_block || row == grammar::data_block ||
+         row == grammar::ephemeral_block || row == grammar::module_block;
 }
 
 /// Returns whether `provisioner` is a destroy-time provisioner.
@@ -229,6 +236,17 @@ struct CheckedExpression {
       if (matches(position.nested[i - 1].row())) return position.nested[i - 1];
     return {};
   }
+  [[nodiscard]] bool is_inside(const grammar::BlockType& nested) const {
+    return enclosing([&](const grammar::BlockType& row) { return row == nested; }).exists();
+  }
+
+  /// Calls `found(const SyntaxNode&)` for each reference that does not name an iterator.
+  template <class Found>
+  void for_each_reference(const Found& found) const {
+    detail::for_each_reference(tree, position.local_names,
+                               [&](const SyntaxNode& node, const auto&) { found(node); });
+  }
+
   /// Returns the location of a byte range in the expression.
   [[nodiscard]] DocumentPart part(std::size_t begin, std::size_t end) const noexcept {
     return part_of(position.value, begin, end - begin);

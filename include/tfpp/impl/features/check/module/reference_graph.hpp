@@ -24,8 +24,7 @@ inline DependencyGraph reference_graph_of(const Document& module) {
       const std::string from =
           block.row() == grammar::locals_block ? joined({"local.", item}) : reference.from;
       if (from == reference.to && may_refer_to_owner(block.row(), item)) continue;
-      const DependencyGraph::Node needs = graph.node(from);
-      graph.add(needs, graph.node(reference.to), {node_of(block)});
+      graph.add(from, reference.to, {node_of(block)});
     }
   }
   return graph;

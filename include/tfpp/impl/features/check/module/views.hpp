@@ -4,10 +4,12 @@
 #include <tfpp/access.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
 #include <tfpp/impl/document/view/block_walk.hpp>
+#include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 #include <tfpp/impl/load/places/document_places.hpp>
 #include <tfpp/impl/load/schema/module_schemas.hpp>
 
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <string_view>
 
@@ -30,6 +32,12 @@ inline DocumentPart part_of(const ValueReader& value, std::size_t offset,
 inline DocumentPart part_of(const ValueReader& value, const SyntaxNode& node) noexcept {
   return part_of(value, node.begin_offset(), node.end_offset() - node.begin_offset());
 }
+/// Returns the location of a reference in `value`, up to the step `last` or to its last step.
+inline DocumentPart part_of(const ValueReader& value, const ReferenceSteps& steps,
+                            std::size_t last = SIZE_MAX) noexcept {
+  return part_of(value, steps.node().begin_offset(), steps.end(last) - steps.node().begin_offset());
+}
+
 /// Returns the location of the name of an argument.
 inline DocumentPart name_part_of(const BlockView& block, std::string_view argument) noexcept {
   return {Access::items(block).argument(argument)};

@@ -47,12 +47,10 @@ class AttributePathCheck : public ContextCheck {
     if (!has_schemas_) return;
     const bool is_trigger = !is_live(expression.reading());
     if (is_trigger && expression.argument_role() != grammar::Role::replace_triggers) return;
-    for_each_reference(expression.tree, expression.position.local_names,
-                       [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
-                         check_reference(expression,
-                                         {expression.position.value, ReferenceSteps(node),
-                                          is_trigger ? Severity::warning : Severity::error});
-                       });
+    expression.for_each_reference([&](const SyntaxNode& node) {
+      check_reference(expression, {expression.position.value, ReferenceSteps(node),
+                                   is_trigger ? Severity::warning : Severity::error});
+    });
   }
 
  private:

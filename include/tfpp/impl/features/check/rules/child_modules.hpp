@@ -193,12 +193,7 @@ class ChildModuleCheck : public ContextCheck {
   static bool is_evaluated(const CheckedExpression& expression) {
     if (expression.reading() != grammar::Reading::expression) return false;
     const grammar::BlockType& row = expression.block().row();
-    for (const grammar::BlockType* evaluated :
-         {&grammar::output_block, &grammar::locals_block, &grammar::module_block,
-          &grammar::resource_block, &grammar::data_block, &grammar::ephemeral_block}) {
-      if (evaluated == row) return true;
-    }
-    return false;
+    return row == grammar::output_block || row == grammar::locals_block || is_resource_or_call(row);
   }
 
   /// How a call is repeated.
@@ -298,8 +293,7 @@ class ModuleCycleCheck {
     const std::string& caller = identity_of(from);
     const std::string& called = identity_of(to);
     if (caller == called) self_calls_.push_back(call);
-    const DependencyGraph::Node needs = graph_.node(caller);
-    graph_.add(needs, graph_.node(called), part_of(call));
+    graph_.add(caller, called, part_of(call));
   }
 
   void finish(CheckProblems& problems) {

@@ -18,7 +18,7 @@ class ComputedKeyCheck : public RuleCheck {
   using RuleCheck::RuleCheck;
 
   void on_block(const BlockView& block) override {
-    if (!has_instances(block)) return;
+    if (!is_resource_or_call(block.row())) return;
     const ValueReader keys = block.argument("for_each");
     for (const ObjectMember& member : if_literal(keys).members()) {
       with_syntax_of(member.key, true,
@@ -34,12 +34,6 @@ class ComputedKeyCheck : public RuleCheck {
   }
 
  private:
-  static bool has_instances(const BlockView& block) noexcept {
-    const grammar::BlockType* row = &block.row();
-    return row == grammar::resource_block || row == grammar::data_block ||
-           row == grammar::module_block || row == grammar::ephemeral_block;
-  }
-
   void check_object(const ValueReader& text, const SyntaxNode& object) {
     bool is_key = true;
     for (const SyntaxNode part : object) {

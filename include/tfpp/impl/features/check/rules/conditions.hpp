@@ -75,13 +75,12 @@ class ConditionCheck : public RuleCheck {
 
   void report_other(std::string_view variable, std::string_view argument,
                     const ReferenceSteps& steps, const ValueReader& text) {
-    const std::size_t begin = steps.node().begin_offset();
     problems_.add({rules::validation_reference,
                    joined({"The ", argument, " may refer only to var.", variable, ". ",
                            grammar::unavailable_text("referring to other objects in a validation",
                                                      grammar::cross_object_validation_since,
                                                      *module_.target())})},
-                  part_of(text, begin, steps.end(steps.size() - 1) - begin));
+                  part_of(text, steps));
   }
 };
 

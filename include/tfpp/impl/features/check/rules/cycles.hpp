@@ -51,10 +51,8 @@ class CycleCheck : public RuleCheck {
     const std::string& name = current_;
     if (name.empty()) return;
     if (is_of(block, grammar::provider_block)) computed_providers_.insert(name);
-    for_each_reference(expression.tree, expression.position.local_names,
-                       [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
-                         check_reference(expression, name, ReferenceSteps(node));
-                       });
+    expression.for_each_reference(
+        [&](const SyntaxNode& node) { check_reference(expression, name, ReferenceSteps(node)); });
   }
 
   /// Reports the cycles, in linear time.
@@ -181,17 +179,12 @@ class CycleCheck : public RuleCheck {
 
   // Edges.
 
-  void add(const std::string& from, const std::string& to, const DocumentPart& part) {
-    const DependencyGraph::Node needs = graph_.node(from);
-    graph_.add(needs, graph_.node(to), part);
-  }
-
   /// Adds the dependencies that a block has without any reference.
   void add_implied(const BlockView& block) {
     const DocumentPart part = part_of(block);
     if (is_of(block, grammar::module_block)) {
       const std::string_view call = block.label(0);
-      add(end_of_call_node(call), call_node(call), part);
+      graph_.add(end_of_call_node(call), call_node(call), part);
       add_arguments(call, block);
       for (const BlockView& escape : block.static_blocks(grammar::argument_escape_block.name))
         add_arguments(call, escape);
@@ -206,7 +199,8 @@ class CycleCheck : public RuleCheck {
         last_provider_node_ = configuration_node(provider);
       }
       if (!last_provider_node_.empty())
-        add(resource_node(prefix_of(block), type, block.label(1)), last_provider_node_, part);
+        graph_.add(resource_node(prefix_of(block), type, block.label(1)), last_provider_node_,
+                   part);
     }
   }
   void add_arguments(std::string_view call, const BlockView& body) {
@@ -214,8 +208,8 @@ class CycleCheck : public RuleCheck {
       if (grammar::find_argument(grammar::module_block, argument.name) != nullptr) continue;
       const std::string node = argument_node(call, argument.name);
       const DocumentPart part = part_of(argument.value);
-      add(end_of_call_node(call), node, part);
-      add(node, call_node(call), part);
+      graph_.add(end_of_call_node(call), node, part);
+      graph_.add(node, call_node(call), part);
     }
   }
 
@@ -223,7 +217,7 @@ class CycleCheck : public RuleCheck {
                        const ReferenceSteps& steps) {
     const std::optional<std::string> to = target_of(steps, expression);
     if (!to) return;
-    if (*to != from) return add(from, *to, reference_part(expression, steps));
+    if (*to != from) return graph_.add(from, *to, part_of(expression.position.value, steps));
     if (is_of(expression.block(), grammar::locals_block)) {
       report_self(expression, steps,
                   {rules::self_referencing_local,
@@ -268,7 +262,7 @@ class CycleCheck : public RuleCheck {
     if (!steps.is_name(output)) return end_of_call_node(call);
     read_calls_.emplace(call);
     std::string node = output_node(call, steps[output]);
-    add(node, call_node(call), reference_part(expression, steps));
+    graph_.add(node, call_node(call), part_of(expression.position.value, steps));
     if (!is_child() && children_->called(call) != nullptr)
       widest_outputs_.push_back({graph_.node(node), graph_.node(end_of_call_node(call))});
     return node;
@@ -300,11 +294,11 @@ class CycleCheck : public RuleCheck {
       const std::string from = joined({prefix, inner.name(edge.from)});
       const std::string_view to = inner.name(edge.to);
       if (const auto key = supplied_->find(to); key == supplied_->end()) {
-        add(from, joined({prefix, to}), {});
+        graph_.add(from, joined({prefix, to}), {});
       } else if (const std::string provider = supplied_by(call, child, key->second);
                  !provider.empty()) {
-        add(from, provider, {});
-        add(end_of_call_node(call.label(0)), provider, {});
+        graph_.add(from, provider, {});
+        graph_.add(end_of_call_node(call.label(0)), provider, {});
       }
     }
   }
@@ -386,17 +380,9 @@ class CycleCheck : public RuleCheck {
 
   // Reporting.
 
-  static DocumentPart reference_part(const CheckedExpression& expression,
-                                     const ReferenceSteps& steps) {
-    DocumentPart part = expression.part();
-    part.offset = steps.node().begin_offset();
-    part.size = steps.end(steps.size() - 1) - part.offset;
-    return part;
-  }
-
   void report_self(const CheckedExpression& expression, const ReferenceSteps& steps,
                    Finding finding) {
-    problems_.add(std::move(finding), reference_part(expression, steps));
+    problems_.add(std::move(finding), part_of(expression.position.value, steps));
   }
 
   void report(std::vector<Edge> cycle) {

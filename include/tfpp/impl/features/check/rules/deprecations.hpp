@@ -61,11 +61,9 @@ class DeprecationCheck : public ContextCheck {
   /// Checks the references to the outputs of child modules.
   void on_expression(const CheckedExpression& expression) override {
     if (!children_.has_calls() || !is_live(expression.reading())) return;
-    for_each_reference(expression.tree, expression.position.local_names,
-                       [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
-                         if (root_kind(node.text()) == AddressKind::module)
-                           check_output(expression, node);
-                       });
+    expression.for_each_reference([&](const SyntaxNode& node) {
+      if (root_kind(node.text()) == AddressKind::module) check_output(expression, node);
+    });
   }
 
  private:

@@ -39,10 +39,7 @@ class EncryptionCheck : public RuleCheck {
   /// Returns whether `root` starts a reference to a key provider rather than to a module object.
   static bool is_key_provider(const CheckedExpression& expression, std::string_view root) {
     return root == grammar::key_provider_block.name &&
-           expression
-               .enclosing(
-                   [](const grammar::BlockType& row) { return row == grammar::encryption_block; })
-               .exists();
+           expression.is_inside(grammar::encryption_block);
   }
 
  private:
@@ -95,8 +92,7 @@ class EncryptionCheck : public RuleCheck {
 
   void check_key_provider(const ValueReader& value, const ReferenceSteps& steps) {
     if (steps[0] != grammar::key_provider_block.name) return;
-    const DocumentPart part =
-        part_of(value, steps.node().begin_offset(), steps.end(2) - steps.node().begin_offset());
+    const DocumentPart part = part_of(value, steps, 2);
     if (!steps.is_name(1) || !steps.is_name(2)) {
       return problems_.add(
           {rules::encryption_reference, "Invalid Key Provider expression format",

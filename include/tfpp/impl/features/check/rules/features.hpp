@@ -52,10 +52,8 @@ class FeatureCheck : public RuleCheck {
           function_traits(without_core(node.text())).catches_errors)
         caught_until = node.end_offset();
     });
-    for_each_reference(expression.tree, expression.position.local_names,
-                       [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
-                         check_reference(expression, node);
-                       });
+    expression.for_each_reference(
+        [&](const SyntaxNode& node) { check_reference(expression, node); });
   }
 
  private:

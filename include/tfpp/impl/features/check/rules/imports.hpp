@@ -122,11 +122,10 @@ class ImportCheck {
       const std::size_t first = steps.starts_with(AddressKind::resource) ? 1 : 0;
       if (found || steps[first] != target.type || steps[first + 1] != target.name) return;
       found = true;
-      const std::size_t begin = reference.begin_offset();
       problems_.add({rules::invalid_import_id,
                      joined({"The ID cannot refer to ", target.resource.address(),
                              ", because it must be known before that resource is imported."})},
-                    part_of(text, begin, steps.end(first + 1) - begin));
+                    part_of(text, steps, first + 1));
     });
     return found;
   }

@@ -151,9 +151,7 @@ class PlanCheck : public ContextCheck {
     const grammar::BlockType& row = block.row();
     if (row == grammar::locals_block || row == grammar::output_block || row == grammar::check_block)
       return true;
-    const bool is_repeatable = row == grammar::resource_block || row == grammar::data_block ||
-                               row == grammar::ephemeral_block || row == grammar::module_block;
-    return is_repeatable && is_planned_in(tree, block, part);
+    return is_resource_or_call(row) && is_planned_in(tree, block, part);
   }
   bool is_planned_in(InstanceTree& tree, const BlockView& block, const DocumentPart& part) {
     for (const std::string_view name : {"count", "for_each"})

@@ -54,11 +54,8 @@ class PlannedOperandCheck {
                                      {"flatten", true, false},
                                      {"index", false, false}};
 
-  static bool is_logical(const SyntaxNode& node) noexcept {
-    return node.op() == SyntaxOperator::logical_and || node.op() == SyntaxOperator::logical_or;
-  }
   bool may_short_circuit(const SyntaxNode& node) {
-    return is_logical(node) && scope_.may_short_circuit();
+    return is_and_or(node) && scope_.may_short_circuit();
   }
 
   void check_node(const SyntaxNode& node) {
@@ -82,7 +79,7 @@ class PlannedOperandCheck {
     using enum SyntaxOperator;
     if (node.op() == equal || node.op() == not_equal) return;
     const bool takes_bool =
-        is_logical(node) || (node.kind() == SyntaxKind::unary && node.op() != negate);
+        is_and_or(node) || (node.kind() == SyntaxKind::unary && node.op() != negate);
     for (const SyntaxNode operand : node) {
       check_text(operand, takes_bool ? EvaluatedType::boolean() : EvaluatedType::number(),
                  rules::invalid_operand);

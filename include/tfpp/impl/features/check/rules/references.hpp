@@ -47,6 +47,13 @@ inline ReferenceScope scope_of(const CheckedModule& module, const CheckedExpress
   return scope;
 }
 
+inline Finding reserved_name(std::string_view root) {
+  return {rules::reserved_symbol, joined({"The name ", root,
+                                          " is reserved for a future version of the language. To "
+                                          "refer to a resource of that type, write resource.",
+                                          root, "."})};
+}
+
 /// Checks that every reference is well formed, is allowed in its context, and names a declared
 /// object.
 class ReferenceCheck : public RuleCheck {
@@ -65,28 +72,23 @@ class ReferenceCheck : public RuleCheck {
       return;
     const bool is_destroying = is_run_on_destroy(expression);
     TypeArguments types(expression.tree);
-    for_each_reference(
-        expression.tree, expression.position.local_names,
-        [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
-          // Only the references in the indexes of an address are evaluated.
-          if (is_import_address && node.begin_offset() == expression.tree.root().begin_offset())
-            return;
-          const Steps steps(node);
-          if (EncryptionCheck::is_key_provider(expression, steps[0])) return;
-          if (is_destroying && !may_be_read_on_destroy(steps))
-            return report_destroy(expression, steps);
-          if (!types.contain(node)) check_reference(expression, steps);
-        });
+    expression.for_each_reference([&](const SyntaxNode& node) {
+      // Only the references in the indexes of an address are evaluated.
+      if (is_import_address && node.begin_offset() == expression.tree.root().begin_offset()) return;
+      const Steps steps(node);
+      if (EncryptionCheck::is_key_provider(expression, steps[0])) return;
+      if (is_destroying && !may_be_read_on_destroy(steps)) return report_destroy(expression, steps);
+      if (!types.contain(node)) check_reference(expression, steps);
+    });
   }
 
   /// Applies the checks that Terraform runs even on an overridden expression.
   void on_replaced_expression(const CheckedExpression& expression) override {
     if (!is_live(expression.reading()) || !is_run_on_destroy(expression)) return;
-    for_each_reference(expression.tree, expression.position.local_names,
-                       [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
-                         const Steps steps(node);
-                         if (!may_be_read_on_destroy(steps)) report_destroy(expression, steps);
-                       });
+    expression.for_each_reference([&](const SyntaxNode& node) {
+      const Steps steps(node);
+      if (!may_be_read_on_destroy(steps)) report_destroy(expression, steps);
+    });
   }
 
   /// Checks a single reference.
@@ -104,12 +106,7 @@ class ReferenceCheck : public RuleCheck {
       return;
     }
     if (is_reserved_root(root)) {
-      return report(
-          expression, steps, 0,
-          {rules::reserved_symbol, joined({"The name ", root,
-                                           " is reserved for a future version of the language. To "
-                                           "refer to a resource of that type, write resource.",
-                                           root, "."})});
+      return report(expression, steps, 0, reserved_name(root));
     }
     check_resource(expression, steps, AddressKind::resource, 0);
   }
@@ -119,8 +116,7 @@ class ReferenceCheck : public RuleCheck {
 
   void report(const CheckedExpression& expression, const Steps& steps, std::size_t last,
               Finding finding) {
-    problems_.add(std::move(finding),
-                  expression.part(steps.node().begin_offset(), steps.end(last)));
+    problems_.add(std::move(finding), part_of(expression.position.value, steps, last));
   }
 
   // Destroy-time provisioners.

@@ -108,14 +108,13 @@ class StaticContextCheck : public ContextCheck {
     // `ReferenceCheck` reports undeclared objects.
     const bool is_module = steps.starts_with(AddressKind::module);
     if (!is_repetition(root_kind(steps[0])) && !ReferencedBlock::of(module_, steps).block) return;
-    const std::size_t begin = reference.begin_offset();
     problems_.add(
         {{rules::static_context,
           is_module ? "Module output not supported in static context"
                     : "Dynamic value in static context",
           "OpenTofu needs this value before it plans, so it can depend only on variables and on "
           "local values derived from them."},
-         part_of(text, begin, reference.end_offset() - begin),
+         part_of(text, reference),
          use,
          "the value is needed here"});
   }

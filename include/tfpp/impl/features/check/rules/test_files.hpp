@@ -8,6 +8,7 @@
 #include <tfpp/impl/features/check/rules/features.hpp>
 #include <tfpp/impl/features/check/rules/module_source.hpp>
 #include <tfpp/impl/features/check/rules/module_under_test.hpp>
+#include <tfpp/impl/features/check/rules/references.hpp>
 #include <tfpp/impl/features/check/rules/rule_check.hpp>
 #include <tfpp/impl/language/grammar/address_words.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
@@ -174,34 +175,24 @@ class TestFileCheck : public RuleCheck {
     if (expression.block().row() == grammar::variables_block) {
       check_calls(expression, true);
       TypeArguments types(expression.tree);
-      return for_each_reference(expression.tree, expression.position.local_names,
-                                [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
-                                  if (types.contain(node)) return;
-                                  check_shared_value(names, expression, ReferenceSteps(node),
-                                                     module);
-                                });
+      return expression.for_each_reference([&](const SyntaxNode& node) {
+        if (types.contain(node)) return;
+        check_shared_value(names, expression, ReferenceSteps(node), module);
+      });
     }
     if (expression.block().row() != grammar::run_block) return;
-    const bool is_assert =
-        expression
-            .enclosing([](const grammar::BlockType& row) { return row == grammar::assert_block; })
-            .exists();
-    const bool is_value = expression
-                              .enclosing([](const grammar::BlockType& row) {
-                                return row == grammar::variables_block;
-                              })
-                              .exists();
+    const bool is_assert = expression.is_inside(grammar::assert_block);
+    const bool is_value = expression.is_inside(grammar::variables_block);
     const bool is_expected = expression.argument_role() == grammar::Role::expected_failures;
     if (is_assert || is_value) check_calls(expression, is_value);
     TypeArguments types(expression.tree);
-    for_each_reference(expression.tree, expression.position.local_names,
-                       [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
-                         if (types.contain(node)) return;
-                         const ReferenceSteps steps(node);
-                         if (is_assert) check_asserted(names, expression, steps, module);
-                         if (is_value) check_value(names, expression, steps, module);
-                         if (is_expected) check_expected(expression, steps, module);
-                       });
+    expression.for_each_reference([&](const SyntaxNode& node) {
+      if (types.contain(node)) return;
+      const ReferenceSteps steps(node);
+      if (is_assert) check_asserted(names, expression, steps, module);
+      if (is_value) check_value(names, expression, steps, module);
+      if (is_expected) check_expected(expression, steps, module);
+    });
   }
 
   /// Finds the function calls that the target does not support.
@@ -223,11 +214,7 @@ class TestFileCheck : public RuleCheck {
 
   bool check_reserved(const CheckedExpression& expression, const ReferenceSteps& steps) {
     if (!is_reserved_test_root(steps[0])) return false;
-    report(expression, steps, 0,
-           {rules::reserved_symbol, joined({"The name ", steps[0],
-                                            " is reserved for a future version of the language. To "
-                                            "refer to a resource of that type, write resource.",
-                                            steps[0], "."})});
+    report(expression, steps, 0, reserved_name(steps[0]));
     return true;
   }
 
@@ -401,8 +388,7 @@ class TestFileCheck : public RuleCheck {
 
   void report(const CheckedExpression& expression, const ReferenceSteps& steps, std::size_t last,
               Finding finding) {
-    problems_.add(std::move(finding),
-                  expression.part(steps.node().begin_offset(), steps.end(last)));
+    problems_.add(std::move(finding), part_of(expression.position.value, steps, last));
   }
 
   ModulesUnderTest modules_;

@@ -11,14 +11,17 @@
 
 namespace tfpp::detail {
 
+/// Returns whether a node is an `&&` or an `||`.
+inline bool is_and_or(const SyntaxNode& node) noexcept {
+  return node.op() == SyntaxOperator::logical_and || node.op() == SyntaxOperator::logical_or;
+}
+
 /// Pushes the children whose errors Terraform always reports when it evaluates the node. Skips
 /// conditional branches, the arguments of `try` and `can`, and loop bodies.
 inline void push_evaluated(std::vector<SyntaxNode>& nodes, const SyntaxNode& node) {
   using enum SyntaxKind;
-  const bool is_short_circuit =
-      node.op() == SyntaxOperator::logical_and || node.op() == SyntaxOperator::logical_or;
   const bool is_first_only =
-      node.kind() == conditional || node.kind() == template_if || is_short_circuit;
+      node.kind() == conditional || node.kind() == template_if || is_and_or(node);
   const bool is_loop =
       node.kind() == for_tuple || node.kind() == for_object || node.kind() == template_for;
   const FunctionTraits function =
