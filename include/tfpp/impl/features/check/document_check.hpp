@@ -50,12 +50,10 @@ class DocumentCheck {
 
  private:
   [[nodiscard]] LoadOptions load_options() const {
-    LoadOptions options;
-    options.name = source_.name;
-    options.kind = document_.kind();
-    options.syntax = source_.syntax;
-    options.target = target_;
-    return options;
+    return {.name = source_.name,
+            .kind = document_.kind(),
+            .target = target_,
+            .syntax = source_.syntax};
   }
 
   /// Applies the built-in provider's schema even if there are no others.

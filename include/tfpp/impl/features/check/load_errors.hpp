@@ -17,7 +17,6 @@ class LoadErrors {
   explicit LoadErrors(const Diagnostics& loaded) {
     for (const Diagnostic& one : loaded) {
       if (one.severity != Severity::error) continue;
-      has_any_ = true;
       if (is_fatal(one)) is_fatal_ = true;
       if (one.address.empty()) may_lack_blocks_ = true;
       blocks_.insert(joined({one.range.file, "\n", one.address}));
@@ -31,7 +30,7 @@ class LoadErrors {
 
   /// Disables the `unused-*` rules after load errors, because a skipped part may contain the use.
   [[nodiscard]] CheckOptions adapted(CheckOptions options) const {
-    if (has_any_) {
+    if (!blocks_.empty()) {
       for (const Rule& rule : {rules::unused_data, rules::unused_local, rules::unused_variable})
         options.disabled.emplace_back(rule.id);
     }
@@ -40,7 +39,7 @@ class LoadErrors {
 
   /// Drops the diagnostics for blocks that have load errors.
   [[nodiscard]] Diagnostics elsewhere(Diagnostics found) const {
-    if (!has_any_) return found;
+    if (blocks_.empty()) return found;
     Diagnostics out;
     for (const Diagnostic& one : found.with_notes()) {
       if (!blocks_.contains(joined({one.range.file, "\n", one.address}))) out.add(one);
@@ -56,7 +55,6 @@ class LoadErrors {
                           rules::unreadable_folder);
   }
 
-  bool has_any_ = false;
   bool is_fatal_ = false;
   bool may_lack_blocks_ = false;
   /// The blocks that have errors, by file and address.

@@ -69,9 +69,8 @@ class ModuleFilesCheck {
     }
     // Stop here, because the other files may refer to declarations in an unwritable file.
     if (!unwritable.empty()) return unwritable;
-    LoadOptions load;
-    load.target = options_.target;
-    const LoadedDirectory module = load_module(options_.directory, std::move(texts), load);
+    const LoadedDirectory module =
+        load_module(options_.directory, std::move(texts), {.target = options_.target});
     for (std::size_t i = 0; i < files_.size(); ++i) {
       const std::string& loss = DocumentAccess::loss(*files_[i].document);
       if (!loss.empty() && DocumentAccess::loss(module.files()[i].document).empty())

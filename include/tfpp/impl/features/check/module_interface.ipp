@@ -36,7 +36,7 @@ class InterfaceBuilder {
   SchemaWord input(const BlockView& variable) {
     const ValueReader fallback = variable.argument("default");
     std::string notes;
-    if (fallback.exists() && !is_set(variable, "sensitive"))
+    if (fallback.exists() && !is_flag_set(variable, "sensitive"))
       notes = joined({"\n\nDefault: ", fallback.json()});
     for (const BlockView& rule : variable.static_blocks("validation"))
       notes += joined({"\n\nMust satisfy `", readable(rule.argument("condition")),
@@ -61,7 +61,7 @@ class InterfaceBuilder {
     notes[Record::description] = image_.text(readable(block.argument("description")) + more);
     notes[Record::deprecation] = image_.text(readable(block.argument("deprecated")));
     if (block.argument("deprecated").exists()) flags |= Record::deprecated;
-    if (is_set(block, "sensitive")) flags |= Record::sensitive;
+    if (is_flag_set(block, "sensitive")) flags |= Record::sensitive;
     return image_.item(image_.text(block.label(0)), type(of), flags | Record::nested, notes);
   }
 
@@ -96,10 +96,6 @@ class InterfaceBuilder {
                                   presence | Record::nested | Record::nullable));
     }
     return image_.object(items);
-  }
-
-  static bool is_set(const BlockView& block, std::string_view flag) {
-    return block.argument(flag).try_as<bool>().value_or(false);
   }
 
   static std::string readable(const ValueReader& value) {

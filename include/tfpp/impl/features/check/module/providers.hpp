@@ -15,12 +15,8 @@ namespace tfpp::detail {
 class ModuleProviders {
  public:
   explicit ModuleProviders(const CheckedModule& module) : module_(module) {
-    for (const BlockView& settings : module.merged().blocks(grammar::terraform_block.name)) {
-      for (const BlockView& required :
-           settings.static_blocks(grammar::required_providers_block.name)) {
-        for (const ArgumentView& entry : required.arguments()) add_aliases(entry);
-      }
-    }
+    for_each_requirement(module.merged(),
+                         [&](std::string_view, const ValueReader& value) { add_aliases(value); });
     std::set<ProviderKey> own;
     for (const BlockView& block : module.merged().blocks(grammar::provider_block.name)) {
       const std::string name = joined_name(block.label(0), alias_of(block));
@@ -68,8 +64,8 @@ class ModuleProviders {
   [[nodiscard]] bool has_empty(const std::string& name) const { return empty_.contains(name); }
 
  private:
-  void add_aliases(const ArgumentView& entry) {
-    for (const ValueReader alias : if_literal(if_literal(entry.value)["configuration_aliases"])) {
+  void add_aliases(const ValueReader& requirement) {
+    for (const ValueReader alias : if_literal(if_literal(requirement)["configuration_aliases"])) {
       if (!holds_text(alias)) continue;
       const ProviderName provider = provider_name(text_in(alias));
       expected_.insert(joined_name(provider.name, provider.alias));

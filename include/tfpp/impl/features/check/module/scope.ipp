@@ -139,13 +139,7 @@ TFPP_INLINE std::optional<Product> ModuleScope::product() {
 
 TFPP_INLINE bool ModuleScope::may_have_provider(std::string_view local_name) {
   if (!module_.is_whole() || !module_.has(grammar::scoped_functions_since)) return true;
-  for (const BlockView& terraform : module_.merged().blocks(grammar::terraform_block.name)) {
-    for (const BlockView& required :
-         terraform.static_blocks(grammar::required_providers_block.name)) {
-      if (required.argument(local_name).exists()) return true;
-    }
-  }
-  return false;
+  return module_.provider_sources().contains(std::string(local_name));
 }
 
 TFPP_INLINE const ProviderFunctions* ModuleScope::functions_of(std::string_view local_name) {

@@ -14,22 +14,9 @@
 
 namespace tfpp::detail {
 
-/// The provider configurations that a module's resources use.
-class UsedProviders {
- public:
-  /// Takes time linear in the number of blocks.
-  explicit UsedProviders(const CheckedModule& module);
-
-  [[nodiscard]] bool has(const ProviderKey& key) const { return used_.contains(key); }
-  [[nodiscard]] const std::set<ProviderKey>& all() const noexcept { return used_; }
-
- private:
-  /// @param type the resource type, whose prefix names the default provider
-  void add(const BlockView& block, std::string_view type);
-
-  const CheckedModule& module_;
-  std::set<ProviderKey> used_{};
-};
+/// Returns the provider configurations that a module's resources use. Takes time linear in the
+/// number of blocks.
+std::set<ProviderKey> used_providers(const CheckedModule& module);
 
 /// Returns the module that a `module` block calls, or null if it is unknown.
 using ChildLookup = std::function<const CheckedModule*(const BlockView& call)>;
@@ -52,9 +39,9 @@ class ProviderUsage {
 
   const CheckedModule& module_;
   ChildLookup child_of_;
-  std::optional<UsedProviders> used_{};
+  std::optional<std::set<ProviderKey>> used_{};
   /// The configurations that each child module uses.
-  std::unordered_map<const CheckedModule*, UsedProviders> children_{};
+  std::unordered_map<const CheckedModule*, std::set<ProviderKey>> children_{};
   std::set<ProviderKey> passed_{};
   std::set<ProviderKey> inherited_{};
   bool has_unknown_child_ = false;

@@ -27,40 +27,26 @@ class AddressCheck : public RuleCheck {
   }
 
  private:
-  /// The parsed value of an address argument.
-  struct Text {
-    explicit Text(const ValueReader& argument) : value(argument), parsed(parse_bare(argument)) {}
-    [[nodiscard]] bool is_expression() const { return parsed.has_value(); }
-    [[nodiscard]] bool is_reference() const {
-      return is_expression() && parsed->tree().root().kind() == SyntaxKind::reference;
-    }
-
-    ValueReader value;
-    std::optional<ParsedSyntax> parsed;
-  };
-
-  void report_problem(const Text& text, const ReferenceSteps& steps, const TargetProblem& problem) {
-    const std::size_t begin = steps.node().begin_offset();
-    problems_.add(problem.finding(), part_of(text.value, begin, steps.end(problem.step) - begin));
+  void report_problem(const ValueReader& value, const ReferenceSteps& steps,
+                      const TargetProblem& problem) {
+    problems_.add(problem.finding(), part_of(value, steps, problem.step));
   }
 
   // moved
 
   void check_moved(const BlockView& block) {
-    const Text from(block.argument("from"));
-    const Text to(block.argument("to"));
-    const std::optional<TargetAddress> source = read_instance(from);
-    const std::optional<TargetAddress> target = read_instance(to);
+    const std::optional<AddressKind> source = kind_of_instance(block.argument("from"));
+    const std::optional<AddressKind> target = kind_of_instance(block.argument("to"));
     if (!source || !target) return;
     if (module_.is_for_opentofu() &&
-        (source->kind == AddressKind::ephemeral || target->kind == AddressKind::ephemeral)) {
+        (*source == AddressKind::ephemeral || *target == AddressKind::ephemeral)) {
       return problems_.add({rules::moved_kinds, "Invalid \"moved\" address",
                             "Ephemeral resources are never stored, so they cannot be moved. Remove "
                             "the block."},
                            part_of(block));
     }
-    const bool is_module = source->kind == AddressKind::module;
-    if (is_module == (target->kind == AddressKind::module)) return;
+    const bool is_module = *source == AddressKind::module;
+    if (is_module == (*target == AddressKind::module)) return;
     problems_.add(
         {rules::moved_kinds, joined({"\"from\" refers to a ", is_module ? "module" : "resource",
                                      ", but \"to\" refers to a ", is_module ? "resource" : "module",
@@ -68,21 +54,23 @@ class AddressCheck : public RuleCheck {
         part_of(block));
   }
 
-  std::optional<TargetAddress> read_instance(const Text& text) {
-    if (!text.is_reference()) return std::nullopt;
-    const ReferenceSteps steps(text.parsed->tree().root());
+  std::optional<AddressKind> kind_of_instance(const ValueReader& value) {
+    const std::optional<ParsedSyntax> parsed = parse_bare_reference(value);
+    if (!parsed) return std::nullopt;
+    const ReferenceSteps steps(parsed->tree().root());
     TargetReader reader(module_, steps);
-    std::optional<TargetAddress> address = reader.read_instance();
-    if (!address) report_problem(text, steps, reader.problem());
-    return address;
+    if (const std::optional<TargetAddress> address = reader.read_instance()) return address->kind;
+    report_problem(value, steps, reader.problem());
+    return std::nullopt;
   }
 
   // removed
 
   void check_removed(const BlockView& block) {
-    const Text from(block.argument("from"));
-    if (!from.is_reference()) return;
-    const ReferenceSteps steps(from.parsed->tree().root());
+    const ValueReader from = block.argument("from");
+    const std::optional<ParsedSyntax> parsed = parse_bare_reference(from);
+    if (!parsed) return;
+    const ReferenceSteps steps(parsed->tree().root());
     TargetReader reader(module_, steps);
     const std::optional<TargetAddress> address = reader.read_whole();
     if (!address) report_problem(from, steps, reader.problem());
@@ -121,15 +109,15 @@ class AddressCheck : public RuleCheck {
   // import
 
   void check_import(const BlockView& block) {
-    const Text to(block.argument("to"));
-    if (!to.is_expression()) return;
-    const SyntaxKind kind = to.parsed->tree().root().kind();
+    const std::optional<ParsedSyntax> parsed = parse_bare(block.argument("to"));
+    if (!parsed) return;
+    const SyntaxNode to = parsed->tree().root();
     // An address with computed indexes cannot always be checked.
-    if (kind == SyntaxKind::postfix) return;
-    if (kind != SyntaxKind::reference) return report_import_address(block);
-    const ReferenceSteps steps(to.parsed->tree().root());
+    if (to.kind() == SyntaxKind::postfix) return;
+    if (to.kind() != SyntaxKind::reference) return report_import_address(block);
+    const ReferenceSteps steps(to);
     if (!steps.is_whole()) return check_computed_import(block, to);
-    const std::optional<TargetAddress> address = read_import_target(block, to, steps);
+    const std::optional<TargetAddress> address = read_import_target(block, steps);
     if (!address) return;
     check_repeated_import(block, to);
     if (const BlockView resource = check_import_target(block, *address, address->key != 0))
@@ -158,22 +146,22 @@ class AddressCheck : public RuleCheck {
   }
 
   /// Loading has compared the blocks without `for_each`, and only by their text.
-  void check_repeated_import(const BlockView& block, const Text& to) {
-    const std::optional<InstanceAddress> address = InstanceAddress::from(to.parsed->tree().root());
+  void check_repeated_import(const BlockView& block, const SyntaxNode& to) {
+    const std::optional<InstanceAddress> address = InstanceAddress::from(to);
     if (!address) return;
     const auto [first, is_new] = imported_.emplace(address->text(), block);
     if (is_new ||
         (!block.argument("for_each").exists() && !first->second.argument("for_each").exists() &&
-         text_in(first->second.argument("to")) == text_in(to.value)))
+         text_in(first->second.argument("to")) == text_in(block.argument("to"))))
       return;
     problems_.add(
         {rules::duplicate_declaration,
          text::printable(joined({"Duplicate import configuration for \"", first->first, "\""})),
          "Another import block has this target, even if for_each is empty. Merge the two."},
-        part_of(to.value));
+        part_of(block.argument("to")));
   }
 
-  std::optional<TargetAddress> read_import_target(const BlockView& block, const Text& to,
+  std::optional<TargetAddress> read_import_target(const BlockView& block,
                                                   const ReferenceSteps& steps) {
     TargetReader reader(module_, steps);
     std::optional<TargetAddress> address = reader.read_instance();
@@ -181,20 +169,19 @@ class AddressCheck : public RuleCheck {
     if (address) {
       report_import_address(block);
     } else {
-      report_problem(to, steps, reader.problem());
+      report_problem(block.argument("to"), steps, reader.problem());
     }
     return std::nullopt;
   }
 
   /// OpenTofu always evaluates the index. Terraform does so only if the block has `for_each`.
-  void check_computed_import(const BlockView& block, const Text& to) {
-    const ReferenceSteps steps(to.parsed->tree().root(), ReferenceSteps::ComputedIndex::skip);
+  void check_computed_import(const BlockView& block, const SyntaxNode& to) {
+    const ReferenceSteps steps(to, ReferenceSteps::ComputedIndex::skip);
     if (!steps.is_whole()) return report_import_address(block);
-    const std::optional<TargetAddress> address = read_import_target(block, to, steps);
+    const std::optional<TargetAddress> address = read_import_target(block, steps);
     if (!address) return;
     check_import_target(block, *address, /*has_key=*/true);
-    const bool is_terraform = module_.target() && !module_.is_for_opentofu();
-    if (!is_terraform || block.argument("for_each").exists()) return;
+    if (!module_.is_for_terraform() || block.argument("for_each").exists()) return;
     report_import(block,
                   {rules::invalid_expression,
                    "Without for_each, the instance key must be a literal number or string."});

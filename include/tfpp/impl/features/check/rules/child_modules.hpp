@@ -196,45 +196,29 @@ class ChildModuleCheck : public ContextCheck {
     return row == grammar::output_block || row == grammar::locals_block || is_resource_or_call(row);
   }
 
-  /// How a call is repeated.
-  enum class Repetition : std::uint8_t { none, by_count, by_for_each };
-
-  [[nodiscard]] Repetition repetition_of(const BlockView& call) const {
-    const auto [has_count, has_for_each] = module_.repetition_of(module_.merged_block(call));
-    if (has_count) return Repetition::by_count;
-    return has_for_each ? Repetition::by_for_each : Repetition::none;
-  }
-
   void check_output(const CheckedExpression& expression, const SyntaxNode& reference,
                     const Call& call) {
     SyntaxNode::Iterator step = reference.begin();
     const SyntaxNode::Iterator end = reference.end();
     if (++step == end) return;
     const SyntaxKind first = (*step).kind();
-    const Repetition repetition = repetition_of(call.block);
+    const auto [has_count, has_for_each] = module_.repetition_of(module_.merged_block(call.block));
     // Evaluating the expression reports the missing index.
-    if (first == SyntaxKind::attribute && repetition == Repetition::by_count) return;
+    if (first == SyntaxKind::attribute && has_count) return;
     // Skip the step that selects one instance or all instances.
-    const bool has_instances =
-        repetition == Repetition::by_count ||
-        (repetition == Repetition::by_for_each && first != SyntaxKind::splat) ||
-        (repetition == Repetition::none && first == SyntaxKind::splat);
+    const bool is_splat = first == SyntaxKind::splat;
+    const bool has_instances = has_count || (has_for_each ? !is_splat : is_splat);
     if (has_instances && ++step == end) return;
-    const bool is_object = has_instances || repetition == Repetition::none;
+    const bool is_object = has_instances || !has_for_each;
     if (!is_object || (*step).kind() != SyntaxKind::attribute || call.child == nullptr) return;
     const std::string_view name = (*step).text();
     const bool may_exist =
         !call.child->is_whole() || call.child->find(grammar::output_block.name, {name});
     if (may_exist) return;
     const std::string suggestion = call.child->suggest_label(grammar::output_block, name);
-    report_output(expression, *step,
-                  joined({"The module \"", call.block.label(0), "\" has no output \"", name, "\".",
-                          suggestion}));
-  }
-
-  void report_output(const CheckedExpression& expression, const SyntaxNode& step,
-                     std::string detail) {
-    problems_.add({rules::unknown_output, std::move(detail)}, expression.part(step));
+    problems_.add({rules::unknown_output, joined({"The module \"", call.block.label(0),
+                                                  "\" has no output \"", name, "\".", suggestion})},
+                  expression.part(*step));
   }
 
   ModuleProviders providers_{module_};

@@ -11,6 +11,7 @@
 #include <tfpp/impl/features/functions/evaluator/certain_references.hpp>
 #include <tfpp/impl/language/grammar/built_ins.hpp>
 #include <tfpp/impl/language/grammar/self_references.hpp>
+#include <tfpp/impl/language/syntax/address/object_steps.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 #include <tfpp/impl/load/schema/provider_source.hpp>
 
@@ -50,7 +51,7 @@ class CycleCheck : public RuleCheck {
     current_block_ = block;
     const std::string& name = current_;
     if (name.empty()) return;
-    if (is_of(block, grammar::provider_block)) computed_providers_.insert(name);
+    if (block.row() == grammar::provider_block) computed_providers_.insert(name);
     expression.for_each_reference(
         [&](const SyntaxNode& node) { check_reference(expression, name, ReferenceSteps(node)); });
   }
@@ -122,13 +123,13 @@ class CycleCheck : public RuleCheck {
     return joined({prefix, type, ".", name});
   }
   static std::string_view prefix_of(const BlockView& block) noexcept {
-    if (is_of(block, grammar::data_block)) return "data.";
-    return is_of(block, grammar::ephemeral_block) ? "ephemeral." : "";
+    if (block.row() == grammar::data_block) return "data.";
+    return block.row() == grammar::ephemeral_block ? "ephemeral." : "";
   }
   /// Returns the node of a provider configuration, which is named after its source address.
   std::string provider_node(const ProviderName& provider) {
     std::string& source = sources_[std::string(provider.name)];
-    if (source.empty()) source = source_of_provider(provider.name);
+    if (source.empty()) source = with_default_host(module_.provider_key(provider).source);
     if (provider.alias.empty()) return joined({"provider[\"", source, "\"]"});
     return joined({"provider[\"", source, "\"].", provider.alias});
   }
@@ -141,35 +142,24 @@ class CycleCheck : public RuleCheck {
     if (!is_child()) return {};
     return supplied_->emplace(joined({"^", key.source, " ", key.alias}), key).first->first;
   }
-  std::string configuration_node(const ProviderName& provider) {
-    return configuration_node(module_.provider_key(provider));
-  }
-  [[nodiscard]] std::string source_of_provider(std::string_view name) const {
-    const auto found = module_.provider_sources().find(std::string(name));
-    if (found != module_.provider_sources().end()) return with_default_host(found->second);
-    return with_default_host(ProviderSource::implied(name).text());
-  }
 
-  static bool is_of(const BlockView& block, const grammar::BlockType& row) noexcept {
-    return block.row() == row;
-  }
   static bool is_resource(const BlockView& block) noexcept {
-    return is_of(block, grammar::resource_block) || is_of(block, grammar::data_block) ||
-           is_of(block, grammar::ephemeral_block);
+    return block.row() == grammar::resource_block || block.row() == grammar::data_block ||
+           block.row() == grammar::ephemeral_block;
   }
 
   /// Returns the node that contains the expression, or an empty string if nothing can depend on it.
   std::string node_of(const CheckedExpression& expression) {
     const BlockView& block = expression.block();
-    if (is_of(block, grammar::locals_block)) return local_node(expression.argument());
+    if (block.row() == grammar::locals_block) return local_node(expression.argument());
     if (is_resource(block)) return resource_node(prefix_of(block), block.label(0), block.label(1));
-    if (is_child() && is_of(block, grammar::output_block))
+    if (is_child() && block.row() == grammar::output_block)
       return joined({"output.", block.label(0), " (expand)"});
-    if (is_of(block, grammar::variable_block) && !is_child())
+    if (block.row() == grammar::variable_block && !is_child())
       return validation_node(block.label(0));
-    if (is_of(block, grammar::provider_block))
+    if (block.row() == grammar::provider_block)
       return provider_node({block.label(0), alias_of(block)});
-    if (!is_of(block, grammar::module_block)) return {};
+    if (block.row() != grammar::module_block) return {};
     has_nested_call_value_ = has_nested_call_value_ || !expression.position.nested.empty();
     const bool is_listed = expression.position.nested.empty() &&
                            grammar::find_argument(block.row(), expression.argument()) != nullptr;
@@ -182,7 +172,7 @@ class CycleCheck : public RuleCheck {
   /// Adds the dependencies that a block has without any reference.
   void add_implied(const BlockView& block) {
     const DocumentPart part = part_of(block);
-    if (is_of(block, grammar::module_block)) {
+    if (block.row() == grammar::module_block) {
       const std::string_view call = block.label(0);
       graph_.add(end_of_call_node(call), call_node(call), part);
       add_arguments(call, block);
@@ -196,7 +186,7 @@ class CycleCheck : public RuleCheck {
                                         : ProviderName{implied_local_name(type), {}};
       if (provider.name != last_provider_.name || provider.alias != last_provider_.alias) {
         last_provider_ = provider;
-        last_provider_node_ = configuration_node(provider);
+        last_provider_node_ = configuration_node(module_.provider_key(provider));
       }
       if (!last_provider_node_.empty())
         graph_.add(resource_node(prefix_of(block), type, block.label(1)), last_provider_node_,
@@ -218,7 +208,7 @@ class CycleCheck : public RuleCheck {
     const std::optional<std::string> to = target_of(steps, expression);
     if (!to) return;
     if (*to != from) return graph_.add(from, *to, part_of(expression.position.value, steps));
-    if (is_of(expression.block(), grammar::locals_block)) {
+    if (expression.block().row() == grammar::locals_block) {
       report_self(expression, steps,
                   {rules::self_referencing_local,
                    joined({"The local value \"", expression.argument(),
@@ -231,11 +221,9 @@ class CycleCheck : public RuleCheck {
   /// Returns the node that a reference depends on.
   std::optional<std::string> target_of(const ReferenceSteps& steps,
                                        const CheckedExpression& expression) {
-    const AddressRoot* root = find_address_root(steps[0]);
-    const AddressKind kind = root == nullptr ? AddressKind::resource : root->kind;
-    const std::size_t type = root == nullptr ? 0 : 1;
-    if (!steps.is_name(1)) return std::nullopt;
-    switch (kind) {
+    const ObjectSteps object = ObjectSteps::read(steps);
+    if (!object.is_complete) return std::nullopt;
+    switch (object.kind) {
       case AddressKind::local:
         return local_node(steps[1]);
       case AddressKind::variable:
@@ -243,14 +231,10 @@ class CycleCheck : public RuleCheck {
       case AddressKind::module:
         return target_in_module(steps, expression);
       case AddressKind::resource:
-        return steps.is_name(type + 1)
-                   ? std::optional(resource_node("", steps[type], steps[type + 1]))
-                   : std::nullopt;
+        return resource_node("", object.type, object.name);
       case AddressKind::data:
       case AddressKind::ephemeral:
-        return steps.is_name(2)
-                   ? std::optional(resource_node(joined({steps[0], "."}), steps[1], steps[2]))
-                   : std::nullopt;
+        return resource_node(joined({steps[0], "."}), object.type, object.name);
       default:
         return std::nullopt;
     }

@@ -7,6 +7,7 @@
 #include <tfpp/impl/features/check/module/harmless_references.hpp>
 #include <tfpp/impl/features/check/module/scope.hpp>
 #include <tfpp/impl/features/check/module/value_problem.hpp>
+#include <tfpp/impl/features/check/rules/given_values.hpp>
 #include <tfpp/impl/features/check/rules/imports.hpp>
 #include <tfpp/impl/features/check/rules/missing_library.hpp>
 #include <tfpp/impl/features/check/rules/provider_bodies.hpp>
@@ -97,10 +98,10 @@ class EvaluationCheck : public ContextCheck {
     const auto problem = default_problem(variable, result.value);
     if (problem) {
       invalid_defaults_.insert(variable.address());
+      problems_.add_at_value(*problem, part_of(value), is_secret(variable));
     } else {
       invalid_defaults_.erase(variable.address());
     }
-    if (problem) problems_.add_at_value(*problem, part_of(value), is_secret(variable));
   }
   /// Checks the default again after overrides have been applied.
   void check_merged_default(const BlockView& override_block) {
@@ -273,8 +274,7 @@ class EvaluationCheck : public ContextCheck {
             return scope_.evaluate(condition);
           }).value;
       report(condition, check_condition(value));
-      const Converted holds = convert(value, EvaluatedType::boolean(), scope_.budget());
-      if (!holds.ok() || !holds.value.has_content() || holds.value.as_bool()) continue;
+      if (!is_false_condition(value, scope_.budget())) continue;
       problems_.add({rules::failed_precondition,
                      joined({"The precondition of ", output.address(),
                              " is false for all variable values, so it always fails."})},
@@ -284,8 +284,7 @@ class EvaluationCheck : public ContextCheck {
 
   // Reporting.
 
-  template <class Problems>
-  void report(const Problems& problems) {
+  void report(const std::vector<ValueProblem>& problems) {
     for (const ValueProblem& problem : problems) problems_.add(to_check_problem(problem));
   }
   void report(const ValueReader& value, const std::optional<Finding>& problem) {

@@ -36,13 +36,13 @@ class ImportCheck {
     if (parsed) target = read_target(parsed->tree().root());
     if (target) check_identity(block, *target);
     if (module_.is_for_opentofu()) {
-      check_id(id, scope_);
+      check_id(id);
       return;
     }
     if (target && report_own_id(id, *target)) return;
     const ValueReader for_each = block.argument("for_each");
     if (!for_each.exists()) {
-      check_id(id, scope_);
+      check_id(id);
       return;
     }
     // Terraform skips the evaluation if any part of any element is unknown.
@@ -52,9 +52,8 @@ class ImportCheck {
       return;
     bool is_valid = !parsed || check_index_scope(to, parsed->tree().root());
     for (std::size_t i = 0; is_valid && i < all.size(); ++i) {
-      scope_.with_iterator("each", iterator_at(all, i), [&] {
-        is_valid = (!target || check_to(to, *target, scope_)) && check_id(id, scope_);
-      });
+      scope_.with_iterator("each", iterator_at(all, i),
+                           [&] { is_valid = (!target || check_to(to, *target)) && check_id(id); });
     }
   }
 
@@ -74,7 +73,7 @@ class ImportCheck {
     if (block.argument("for_each").exists()) {
       own.check(block);
     } else {
-      own.check_to(to, *target, scope);
+      own.check_to(to, *target);
     }
     if (!is_missing) return;
     problems.add({rules::planned_value, rules::import_target.summary,
@@ -100,10 +99,8 @@ class ImportCheck {
     if (object.kind != AddressKind::resource || !object.is_complete || !steps.is_whole() ||
         steps.skip_key(object.end) != steps.size())
       return std::nullopt;
-    Target target;
-    target.type = object.type;
-    target.name = object.name;
-    target.resource = module_.find(grammar::resource_block.name, {object.type, object.name});
+    Target target{std::string(object.type), std::string(object.name),
+                  module_.find(grammar::resource_block.name, {object.type, object.name})};
     for (const SyntaxNode step : reference)
       if (step.kind() == SyntaxKind::index) target.key = *step.begin();
     return target;
@@ -131,9 +128,9 @@ class ImportCheck {
   }
 
   /// Checks `id` and returns whether it is valid.
-  bool check_id(const ValueReader& id, EvaluationHooks& scope) {
+  bool check_id(const ValueReader& id) {
     if (!id.exists()) return true;
-    const EvaluatedArgument result = evaluate_value(id, scope, scope_.budget());
+    const EvaluatedArgument result = evaluate_value(id, scope_, scope_.budget());
     for (const ValueProblem& problem : result.problems) problems_.add(to_check_problem(problem));
     if (!result.ok()) return false;
     const auto problem = check_import_id(result.value, module_.is_for_opentofu());
@@ -205,7 +202,7 @@ class ImportCheck {
   }
 
   /// Checks `to` and returns whether it is valid.
-  bool check_to(const ValueReader& to, const Target& target, EvaluationHooks& scope) {
+  bool check_to(const ValueReader& to, const Target& target) {
     // `AddressCheck` reports a resource that is not declared.
     if (!target.resource) return true;
     const bool has_count = target.resource.argument("count").exists();
@@ -221,7 +218,7 @@ class ImportCheck {
     const std::string_view source = text.substr(begin, target.key->end_offset() - begin);
     const ParsedSyntax parsed = parse_expression(source);
     if (!parsed.ok()) return true;
-    const Evaluated key = detail::evaluate(parsed.tree(), source, scope, scope_.budget());
+    const Evaluated key = detail::evaluate(parsed.tree(), source, scope_, scope_.budget());
     for (const EvaluationProblem& problem : key.problems) {
       problems_.add(problem.finding(),
                     part_of(to, begin + problem.begin, problem.end - problem.begin));

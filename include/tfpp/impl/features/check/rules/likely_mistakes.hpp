@@ -29,7 +29,7 @@ class LikelyMistakeCheck : public RuleCheck {
     for (const BlockView& block : module_.merged().blocks()) {
       const grammar::BlockType& row = block.row();
       if (is_row_named(row, grammar::provider_block)) providers_.emplace(block.label(0));
-      if (is_typed(row)) ++types_[std::string(provider_part(block.label(0)))];
+      if (is_typed(row)) ++types_[std::string(implied_local_name(block.label(0)))];
     }
     for_each_requirement(module_.merged(), [&](std::string_view name, const ValueReader&) {
       providers_.emplace(name);
@@ -56,10 +56,6 @@ class LikelyMistakeCheck : public RuleCheck {
   static bool is_typed(const grammar::BlockType& row) noexcept {
     return is_row_named(row, grammar::resource_block) || is_row_named(row, grammar::data_block) ||
            is_row_named(row, grammar::ephemeral_block);
-  }
-  /// Returns the provider prefix of a type: `aws` for `aws_instance`.
-  static std::string_view provider_part(std::string_view type) noexcept {
-    return implied_local_name(type);
   }
 
   // Misspelled meta-arguments.
@@ -108,19 +104,19 @@ class LikelyMistakeCheck : public RuleCheck {
     const std::string_view name = block.label(1);
     const bool is_provider_named = block.argument("provider").exists();
     if (is_provider_named || !name.contains('_') || is_in_use(type, true)) return;
-    const bool is_alike = provider_part(name) == provider_part(type);
-    if (is_alike || is_utility_provider(provider_part(type)) ||
-        !is_in_use(provider_part(name), false))
+    const bool is_alike = implied_local_name(name) == implied_local_name(type);
+    if (is_alike || is_utility_provider(implied_local_name(type)) ||
+        !is_in_use(implied_local_name(name), false))
       return;
     problems_.add({rules::swapped_labels,
                    joined({"This block has the type \"", type, "\" and the name \"", name,
-                           "\", but the module has no provider \"", provider_part(type),
+                           "\", but the module has no provider \"", implied_local_name(type),
                            "\". Write the type first, then the name."})},
                   part_of(block), Severity::warning);
   }
   /// Returns whether the module declares the type's provider or uses it in another block.
   [[nodiscard]] bool is_in_use(std::string_view type, bool has_type) const {
-    const std::string provider(provider_part(type));
+    const std::string provider(implied_local_name(type));
     if (providers_.contains(provider)) return true;
     const auto found = types_.find(provider);
     return found != types_.end() && found->second > (has_type ? 1U : 0U);

@@ -101,7 +101,7 @@ class MetaArgumentCheck : public RuleCheck {
         expression.tree, {}, [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
           const ReferenceSteps steps(node);
           if (is_valid && is_complete(expression, steps) && has_possible_key(expression, steps)) {
-            if (is_resource(steps))
+            if (is_resource_mode(ObjectSteps::read(steps).kind))
               ++resources;
             else
               check_other_reference(expression, steps);
@@ -145,11 +145,6 @@ class MetaArgumentCheck : public RuleCheck {
            {rules::invalid_instance_key,
             "The key of an instance must be a whole number or a string."});
     return false;
-  }
-
-  static bool is_resource(const ReferenceSteps& steps) noexcept {
-    const AddressRoot* root = find_address_root(steps[0]);
-    return root == nullptr || is_resource_mode(root->kind);
   }
 
   void check_other_reference(const CheckedExpression& expression, const ReferenceSteps& steps) {

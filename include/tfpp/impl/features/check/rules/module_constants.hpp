@@ -42,9 +42,8 @@ class ModuleConstantCheck : public ContextCheck {
   static constexpr std::size_t max_depth = 100;
 
   [[nodiscard]] bool is_evaluated() const noexcept {
-    const std::optional<Target>& target = module_.target();
-    return target && target->product == Product::terraform &&
-           grammar::reading_for(grammar::Reading::module_address, *target) ==
+    return module_.is_for_terraform() &&
+           grammar::reading_for(grammar::Reading::module_address, *module_.target()) ==
                grammar::Reading::expression;
   }
 
@@ -115,7 +114,7 @@ class ModuleConstantCheck : public ContextCheck {
     TypeArguments types(tree);
     for_each_reference(tree, {}, [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
       if (types.contain(node)) return;
-      const AddressKind kind = kind_of(node);
+      const AddressKind kind = root_kind(node.text());
       if (kind == AddressKind::variable || kind == AddressKind::local) return;
       if (kind == AddressKind::path && argument == "source") return;
       found = true;
@@ -128,11 +127,6 @@ class ModuleConstantCheck : public ContextCheck {
           part_of(value, node));
     });
     return found;
-  }
-
-  static AddressKind kind_of(const SyntaxNode& reference) {
-    const AddressRoot* root = find_address_root(reference.text());
-    return root == nullptr ? AddressKind::resource : root->kind;
   }
 
   /// Returns whether a node is unknown as soon as one of its operands is.
@@ -150,7 +144,7 @@ class ModuleConstantCheck : public ContextCheck {
     SyntaxNode::Iterator operand = node.begin();
     const SyntaxNode left = *operand;
     const bool is_variable =
-        left.kind() == SyntaxKind::reference && kind_of(left) == AddressKind::variable;
+        left.kind() == SyntaxKind::reference && root_kind(left.text()) == AddressKind::variable;
     return is_variable && (*++operand).kind() == SyntaxKind::text ? std::optional(left)
                                                                   : std::nullopt;
   }
@@ -168,12 +162,13 @@ class ModuleConstantCheck : public ContextCheck {
     return is_surely_unknown(node, [&](const SyntaxNode& reference) {
       const ReferenceSteps steps(reference);
       if (!steps.is_name(1)) return false;
-      switch (kind_of(reference)) {
+      switch (root_kind(reference.text())) {
         case AddressKind::variable:
           return is_unknown_variable(steps[1]);
         case AddressKind::local:
           // An attribute of a local value may be known when others are not.
           return steps.is_whole() && steps.size() == 2 && is_unknown_local(steps[1]);
+        case AddressKind::unknown:  // the type of a managed resource
         case AddressKind::resource:
         case AddressKind::data:
         case AddressKind::each:

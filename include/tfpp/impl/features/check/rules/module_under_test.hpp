@@ -7,6 +7,7 @@
 #include <tfpp/impl/features/check/rules/test_targets.hpp>
 #include <tfpp/impl/language/grammar/address_words.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
+#include <tfpp/impl/language/syntax/address/object_steps.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 
 #include <algorithm>
@@ -68,16 +69,14 @@ class ModuleUnderTest {
     return can_fail ? Expected::can_fail : Expected::has_no_condition;
   }
   [[nodiscard]] Expected expected_resource(const ReferenceSteps& steps) const {
-    const AddressRoot* root = find_address_root(steps[0]);
-    const AddressKind kind = root == nullptr ? AddressKind::resource : root->kind;
-    const std::size_t type = root == nullptr ? 0 : 1;
-    if (!steps.is_name(type + 1)) return Expected::can_fail;
-    if (kind == AddressKind::data &&
-        module_.find_scoped_data(steps[type], steps[type + 1]) != nullptr)
+    const ObjectSteps object = ObjectSteps::read(steps);
+    if (!object.is_complete) return Expected::can_fail;
+    if (object.kind == AddressKind::data &&
+        module_.find_scoped_data(object.type, object.name) != nullptr)
       return Expected::can_fail;
-    const grammar::BlockType& row = declaring_block(kind);
-    const BlockView block = module_.find(row.name, {steps[type], steps[type + 1]});
-    if (!block || has_wrong_key(block, steps, type + 2)) return Expected::is_missing;
+    const BlockView block =
+        module_.find(declaring_block(object.kind).name, {object.type, object.name});
+    if (!block || has_wrong_key(block, steps, object.end)) return Expected::is_missing;
     const std::vector<BlockView> lifecycles =
         block.static_blocks(grammar::resource_lifecycle_block.name);
     const bool can_fail =

@@ -76,16 +76,14 @@ class MoveCheck : public ContextCheck {
 
   /// Returns whether a `moved` or `removed` block of `module` starts at the steps of `address`
   /// from `first` on, or at one of the modules on their way.
-  bool moves_on(const CheckedModule& module, InstanceAddress address, std::size_t first) {
+  bool moves_on(const CheckedModule& module, const InstanceAddress& address, std::size_t first) {
     const auto [starts, is_new] = starts_.try_emplace(&module);
     for (const BlockView& block : is_new ? module.merged().blocks() : std::vector<BlockView>()) {
       if (block.row() != grammar::moved_block && block.row() != grammar::removed_block) continue;
       if (const auto from = InstanceAddress::parse(text_in(block.argument("from"))))
         starts->second.add(from->steps.back().key.empty() ? with_last_key(*from, any_key) : *from);
     }
-    address.steps.erase(address.steps.begin(),
-                        address.steps.begin() + static_cast<std::ptrdiff_t>(first));
-    return starts->second.has_around(address);
+    return starts->second.has_around(suffix_of(address, first));
   }
 
   /// Says why the last step of `place` is no instance of the block `declared`, or returns nothing.

@@ -25,7 +25,8 @@ class ProviderCheck : public ContextCheck {
   /// Takes time linear in the number of requirements and provider configurations.
   explicit ProviderCheck(const RuleContext& context) : ContextCheck(context) {
     for_each_requirement(module_.merged(), [&](std::string_view name, const ValueReader& value) {
-      take_aliases(value);
+      for (const ValueReader alias : if_literal(if_literal(value)["configuration_aliases"]))
+        configured_.insert(module_.provider_key(provider_name(text_in(alias))));
       names_.emplace(module_.provider_key({name, {}}), name);
     });
     for (const BlockView& provider : module_.merged().blocks(grammar::provider_block.name)) {
@@ -76,13 +77,6 @@ class ProviderCheck : public ContextCheck {
   }
 
  private:
-  // Declared configurations.
-
-  void take_aliases(const ValueReader& requirement) {
-    for (const ValueReader alias : if_literal(if_literal(requirement)["configuration_aliases"]))
-      configured_.insert(module_.provider_key(provider_name(text_in(alias))));
-  }
-
   // Requirements.
 
   /// Returns whether the target evaluates `source` as a template.

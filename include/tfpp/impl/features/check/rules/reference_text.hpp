@@ -140,11 +140,9 @@ class ReferenceTextCheck : public RuleCheck {
       case AddressKind::self_:
         return true;
       case AddressKind::each:
-        return has_built_in_attribute("each", name);
       case AddressKind::count:
-        return has_built_in_attribute("count", name);
       case AddressKind::path:
-        return has_built_in_attribute("path", name);
+        return has_built_in_attribute(root_word(address.kind), name);
       case AddressKind::terraform:
         return name == "workspace";
       default:

@@ -398,24 +398,21 @@ class ReferenceCheck : public RuleCheck {
     const auto [has_count, has_for_each] = module_.repetition_of(resource);
     if (has_count || has_for_each ? !steps.is_name(next) : !steps.is_key(next)) return;
     const std::string address = resource.address();
-    if (steps.is_key(next) && !has_count && !has_for_each) {
-      report(
+    if (!has_count && !has_for_each) {
+      return report(
           expression, steps, next,
           {rules::unexpected_instance_key,
            joined(
                {address,
                 " has neither count nor for_each, so it cannot be indexed. Remove the index."})});
     }
-    if (steps.is_name(next) && (has_count || has_for_each)) {
-      report(
-          expression, steps, next - 1,
-          {rules::missing_instance_key,
-           joined(
-               {address, " has ", has_count ? "count" : "for_each",
-                ", so its attributes must be read from an instance. Select one, as in ", address,
-                has_count ? "[count.index], or all, as in " : "[each.key], or all, as in values(",
-                address, has_count ? "[*]." : ")[*]."})});
-    }
+    report(
+        expression, steps, next - 1,
+        {rules::missing_instance_key,
+         joined({address, " has ", has_count ? "count" : "for_each",
+                 ", so its attributes must be read from an instance. Select one, as in ", address,
+                 has_count ? "[count.index], or all, as in " : "[each.key], or all, as in values(",
+                 address, has_count ? "[*]." : ")[*]."})});
   }
 
   /// The most recent variable that was found. A few variables account for most references.

@@ -11,6 +11,7 @@
 #include <tfpp/impl/features/check/rules/references.hpp>
 #include <tfpp/impl/features/check/rules/rule_check.hpp>
 #include <tfpp/impl/language/grammar/address_words.hpp>
+#include <tfpp/impl/language/syntax/address/object_steps.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 
 #include <cstddef>
@@ -357,10 +358,9 @@ class TestFileCheck : public RuleCheck {
   void check_expected(const CheckedExpression& expression, const ReferenceSteps& steps,
                       const ModuleUnderTest* module) {
     if (check_reserved(expression, steps) || !steps.is_name(1)) return;
-    const AddressRoot* root = find_address_root(steps[0]);
     const bool is_output = steps.starts_with(grammar::output_block);
     const bool is_check = steps.starts_with(grammar::check_block);
-    const AddressKind kind = root == nullptr ? AddressKind::resource : root->kind;
+    const AddressKind kind = ObjectSteps::read(steps).kind;
     const bool is_resource = is_resource_mode(kind);
     const bool is_variable = kind == AddressKind::variable;
     if ((!is_output && !is_check && !is_resource && !is_variable) ||

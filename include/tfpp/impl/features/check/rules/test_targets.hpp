@@ -93,10 +93,7 @@ class TestTargetCheck {
       return module_.find(grammar::module_block.name, {target.call}).exists();
     if (target.kind == data && module_.find_scoped_data(target.type, target.name) != nullptr)
       return true;
-    const grammar::BlockType& row = target.kind == data        ? grammar::data_block
-                                    : target.kind == ephemeral ? grammar::ephemeral_block
-                                                               : grammar::resource_block;
-    return module_.find(row.name, {target.type, target.name}).exists();
+    return module_.find(declaring_block(target.kind).name, {target.type, target.name}).exists();
   }
 
   void report_address(const ValueReader& value) {
