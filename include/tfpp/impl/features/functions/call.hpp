@@ -126,12 +126,6 @@ inline bool have_marks(const FunctionCall& call) {
   });
 }
 
-/// Returns a computed result, without predicting how Terraform propagates marks.
-inline CallResult calculated(EvaluatedValue value, const FunctionCall& call) {
-  if (have_marks(call)) return unknown(value.type());
-  return {std::move(value), {}};
-}
-
 /// The common type of several values.
 struct Unified {
   std::optional<EvaluatedType> type{};

@@ -131,8 +131,6 @@ class JsonDecoder {
     return built.is_known() ? built : stop();
   }
 
-  static constexpr std::size_t npos = std::string_view::npos;
-
   const FunctionCall& call_;
   std::string_view text_;
   std::size_t at_ = 0;

@@ -32,7 +32,8 @@ std::string yields_json(std::string_view json, std::string_view block = "output"
   std::string out;
   for (const ValueProblem& problem : result.problems) {
     if (!out.empty()) out += "; ";
-    out += problem.summary + " at " + problem.path + (problem.is_key ? " key" : "");
+    out += problem.summary + " at " + std::string(detail::node_of(problem.at).text()) +
+           (problem.is_key ? " key" : "");
     if (!problem.is_whole) out += " " + std::to_string(problem.begin);
   }
   return out;
@@ -54,10 +55,10 @@ BOOST_AUTO_TEST_CASE(literal_positions_are_data) {
 }
 
 BOOST_AUTO_TEST_CASE(errors_point_into_their_strings) {
-  BOOST_TEST(yields_json(R"("a${null}")") == "Invalid template interpolation value at  3");
+  BOOST_TEST(yields_json(R"("a${null}")") == "Invalid template interpolation value at a${null} 3");
   BOOST_TEST(yields_json(R"({"a": [1, "x${[]}"], "b c": "y${[]}"})") ==
-             "Invalid template interpolation value at .a[1] 3; "
-             "Invalid template interpolation value at [\"b c\"] 3");
+             "Invalid template interpolation value at x${[]} 3; "
+             "Invalid template interpolation value at y${[]} 3");
   BOOST_TEST(yields_json(R"({"k${[]}": 1})").starts_with("Invalid template interpolation value"));
 }
 

@@ -13,8 +13,6 @@ namespace tfpp::detail {
 struct ValueProblem : EvaluationProblem {
   /// The value or key that has the error.
   ValueReader at{};
-  /// The path from the argument to `at`, such as `[0].name`; empty for the whole value.
-  std::string path{};
   bool is_key = false;
   /// Whether the error applies to all of `at` rather than to a range in its text.
   bool is_whole = false;

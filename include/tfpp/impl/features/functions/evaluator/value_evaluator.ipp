@@ -78,19 +78,14 @@ class ValueEvaluator {
     if (!parsed.ok()) return {};
     Evaluated result = detail::evaluate(parsed.tree(), source, scope_, budget_);
     for (EvaluationProblem& problem : result.problems)
-      problems_.push_back({std::move(problem), reader, path_, is_key, false, {}});
+      problems_.push_back({std::move(problem), reader, is_key, false, {}});
     return std::move(result.value);
   }
 
   EvaluatedValue list(const ValueReader& reader, std::size_t depth) {
     std::vector<EvaluatedValue> elements;
-    std::size_t index = 0;
-    for (const ValueReader element : if_literal(reader)) {
-      const std::size_t size = path_.size();
-      path_.append("[").append(std::to_string(index++)).append("]");
+    for (const ValueReader element : if_literal(reader))
       elements.push_back(evaluated(element, depth + 1));
-      path_.resize(size);
-    }
     return EvaluatedValue::tuple(std::move(elements));
   }
 
@@ -99,8 +94,6 @@ class ValueEvaluator {
     std::map<std::string, ValueReader, std::less<>> keys;
     bool is_known = true;
     for (const ObjectMember& member : if_literal(reader).members()) {
-      const std::size_t size = path_.size();
-      append_name(member.name);
       const EvaluatedValue key = text(member.key, true);
       EvaluatedValue value = evaluated(member.value, depth + 1);
       const Converted name = convert(key, EvaluatedType::string(), budget_);
@@ -125,26 +118,16 @@ class ValueEvaluator {
       } else {
         members.push_back({place->first, std::move(value)});
       }
-      path_.resize(size);
     }
     return is_known ? EvaluatedValue::object(std::move(members)) : EvaluatedValue();
   }
 
   void fail_key(const ObjectMember& member, const Rule& rule, std::string detail) {
-    problems_.push_back({{{rule, std::move(detail)}, 0, 0}, member.key, path_, true, true, {}});
-  }
-
-  void append_name(std::string_view name) {
-    if (text::is_identifier(name)) {
-      path_.append(".").append(name);
-    } else {
-      path_.append("[").append(quoted_text(name)).append("]");
-    }
+    problems_.push_back({{{rule, std::move(detail)}, 0, 0}, member.key, true, true, {}});
   }
 
   EvaluationHooks& scope_;
   EvaluationBudget& budget_;
-  std::string path_{};
   std::vector<ValueProblem> problems_{};
 };
 
