@@ -89,13 +89,11 @@ class CheckDiagnostics {
       if (!one.block || !is_silenced(one.block, problem.rule->id)) found.push_back(one);
     }
     const bool is_too_long = found.size() > most;
-    std::stable_sort(found.begin(), found.end(),
-                     [](const Found& a, const Found& b) { return a.place() < b.place(); });
+    std::ranges::stable_sort(found, {}, &Found::place);
     if (is_too_long) found.resize(most);
     mark_late(found);
     for (Found& one : found) one.diagnostic = report(*one.problem);
-    std::stable_sort(found.begin(), found.end(),
-                     [](const Found& a, const Found& b) { return a.order() < b.order(); });
+    std::ranges::stable_sort(found, {}, &Found::order);
     Diagnostics out;
     for (Found& one : found) out.add(std::move(one.diagnostic));
     if (is_too_long && out.notes().empty()) out.add(too_many_problems());

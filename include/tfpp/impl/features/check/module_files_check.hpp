@@ -37,8 +37,7 @@ class ModuleFilesCheck {
       if (options_.schemas == nullptr) options_.schemas = supplied_schemas(*file.document);
     }
     // Terraform reads files in name order.
-    std::sort(files_.begin(), files_.end(),
-              [](const ModuleFile& a, const ModuleFile& b) { return a.name < b.name; });
+    std::ranges::sort(files_, {}, &ModuleFile::name);
     for (std::size_t i = 1; i < files_.size(); ++i) {
       if (files_[i].name == files_[i - 1].name)
         fail({"check: two files of the module are named ", files_[i].name});

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <charconv>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <system_error>
 
 /// Reads and prints IP addresses and prefixes as Terraform does.
 /// @see https://www.rfc-editor.org/rfc/rfc4291#section-2.2
@@ -70,16 +72,11 @@ struct Prefix {
 };
 
 /// Reads all of `digits`. Leading zeros are allowed, and do not mean octal.
-inline std::optional<unsigned> parse_field(std::string_view digits, unsigned base, unsigned most) {
+inline std::optional<unsigned> parse_field(std::string_view digits, int base, unsigned most) {
   unsigned value = 0;
-  for (const char c : digits) {
-    const char lower = c >= 'A' && c <= 'F' ? static_cast<char>(c - 'A' + 'a') : c;
-    const std::size_t digit = std::string_view("0123456789abcdef").find(lower);
-    if (digit >= base) return std::nullopt;
-    value = value * base + static_cast<unsigned>(digit);
-    if (value > most) return std::nullopt;
-  }
-  if (digits.empty()) return std::nullopt;
+  const char* const end = digits.data() + digits.size();
+  const auto [stop, error] = std::from_chars(digits.data(), end, value, base);
+  if (error != std::errc() || stop != end || value > most) return std::nullopt;
   return value;
 }
 

@@ -200,8 +200,7 @@ inline CallResult transpose(const FunctionCall& call) {
       pairs.push_back({one.as_string(), name});
     }
   }
-  std::ranges::stable_sort(pairs, [](const EvaluatedValue::Member& a,
-                                     const EvaluatedValue::Member& b) { return a.name < b.name; });
+  std::ranges::stable_sort(pairs, {}, &EvaluatedValue::Member::name);
   Members members;
   for (std::size_t i = 0; i < pairs.size();) {
     const std::string& name = pairs[i].name;

@@ -11,6 +11,7 @@
 #include <tfpp/impl/features/functions/file_access.hpp>
 #include <tfpp/impl/features/functions/template_scope.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -71,8 +72,7 @@ struct Template {
 
   [[nodiscard]] CallResult fail_at(std::size_t offset, std::string_view summary,
                                    std::string_view detail, std::size_t where) const {
-    std::size_t line = 1;
-    for (const char c : source.substr(0, offset)) line += c == '\n' ? 1U : 0U;
+    const auto line = 1 + std::ranges::count(source.substr(0, offset), '\n');
     if (detail.ends_with('.')) detail.remove_suffix(1);
     return fail(joined({"line ", std::to_string(line), " of ", name, ": ", summary, ": ", detail}),
                 where);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/grammar.hpp>
 #include <tfpp/impl/base/text/byte_encodings.hpp>
 #include <tfpp/impl/evaluate/linked/yaml.hpp>
 #include <tfpp/impl/features/functions/call.hpp>
@@ -25,12 +26,6 @@ inline std::string_view tag_name(const YamlEvent& node) {
   if (tag.empty()) return tag;
   const bool is_standard = tag.starts_with(standard_tags) && tag != standard_tags;
   return is_standard ? tag.substr(standard_tags.size()) : "!";
-}
-
-/// @param words each has a space before and after it
-inline bool is_among(std::string_view word, std::string_view words) {
-  return word.size() < words.size() && !word.contains(' ') &&
-         words.contains(joined({" ", word, " "}));
 }
 
 inline CallResult as_result(const Numbers::Result& number) {
@@ -92,12 +87,15 @@ inline bool is_loose_integer(std::string_view word) {
 
 /// Returns what an unquoted scalar means by its spelling, which wins over most tags.
 inline std::optional<CallResult> by_spelling(std::string_view word, std::string_view tag) {
-  if (word.empty() || is_among(word, " ~ null Null NULL ")) return known(EvaluatedValue::null());
-  if (is_among(word, " y Y yes Yes YES true True TRUE on On ON ")) return known_bool(true);
-  if (is_among(word, " n N no No NO false False FALSE off Off OFF ")) return known_bool(false);
-  if (is_among(word, " .inf .Inf .INF +.inf +.Inf +.INF ")) return parsed_number("+Inf");
-  if (is_among(word, " -.inf -.Inf -.INF ")) return parsed_number("-Inf");
-  if (tag.empty() && is_among(word, " .nan .NaN .NAN ")) return fail("a number cannot be NaN");
+  if (word.empty() || grammar::has_word("~ null Null NULL", word))
+    return known(EvaluatedValue::null());
+  if (grammar::has_word("y Y yes Yes YES true True TRUE on On ON", word)) return known_bool(true);
+  if (grammar::has_word("n N no No NO false False FALSE off Off OFF", word))
+    return known_bool(false);
+  if (grammar::has_word(".inf .Inf .INF +.inf +.Inf +.INF", word)) return parsed_number("+Inf");
+  if (grammar::has_word("-.inf -.Inf -.INF", word)) return parsed_number("-Inf");
+  if (tag.empty() && grammar::has_word(".nan .NaN .NAN", word))
+    return fail("a number cannot be NaN");
   if (looks_like_number(word)) return tagged_number(word);
   return std::nullopt;
 }
@@ -105,7 +103,7 @@ inline std::optional<CallResult> by_spelling(std::string_view word, std::string_
 inline CallResult resolve(const YamlEvent& scalar) {
   const std::string_view word = scalar.text;
   const std::string_view tag = tag_name(scalar);
-  if (!tag.empty() && !is_among(tag, " str bool int float null timestamp binary "))
+  if (!tag.empty() && !grammar::has_word("str bool int float null timestamp binary", tag))
     return fail("the tag is not supported");
   if (tag == "binary" && !text::from_base64(word)) return fail("expected Base64");
   if (tag == "str" || tag == "binary") return known_string(word);

@@ -118,8 +118,7 @@ class MoveGraph {
       const InstanceAddress next = origins[i];
       tos_.for_each_around(next, [&](std::size_t statement) {
         InstanceAddress origin = statements_[statement].undone(next);
-        if (std::ranges::find(origins, origin) == origins.end())
-          origins.push_back(std::move(origin));
+        if (!std::ranges::contains(origins, origin)) origins.push_back(std::move(origin));
       });
     }
     return origins;

@@ -156,9 +156,8 @@ class ModuleDataFiles {
   /// Adds unknown entries for what Terraform may create in its directory before it evaluates.
   static void add_working_files(std::vector<DirectoryEntry>& entries) {
     for (const std::string_view name : working_data) {
-      bool is_listed = false;
-      for (const DirectoryEntry& entry : entries) is_listed = is_listed || entry.name == name;
-      if (!is_listed || name == default_data_directory)
+      if (!std::ranges::contains(entries, name, &DirectoryEntry::name) ||
+          name == default_data_directory)
         entries.push_back({std::string(name), ReferencedFile::Kind::unknown});
     }
   }

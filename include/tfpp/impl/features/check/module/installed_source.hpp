@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/text/ascii_case.hpp>
+#include <tfpp/impl/base/text/byte_encodings.hpp>
 #include <tfpp/impl/features/check/module/source_address.hpp>
 #include <tfpp/impl/language/syntax/version_matching.hpp>
 
@@ -46,12 +47,11 @@ class InstalledSource {
  private:
   /// Replaces each `%XX` with its byte.
   static std::string decoded(std::string_view text) {
-    constexpr std::string_view digits = "0123456789abcdef";
     std::string out;
     for (std::size_t i = 0; i < text.size(); ++i) {
-      const std::string code = text[i] == '%' ? in_lowercase(text.substr(i + 1, 2)) : std::string();
-      if (code.size() == 2 && code.find_first_not_of(digits) == std::string::npos) {
-        out += static_cast<char>(digits.find(code[0]) * 16 + digits.find(code[1]));
+      const auto byte = text[i] == '%' ? text::from_hex(text.substr(i + 1, 2)) : std::nullopt;
+      if (byte && !byte->empty()) {
+        out += *byte;
         i += 2;
       } else {
         out += text[i];

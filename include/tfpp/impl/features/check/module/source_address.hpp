@@ -18,12 +18,6 @@
 
 namespace tfpp::detail {
 
-inline bool starts_with_any(std::string_view text,
-                            std::initializer_list<std::string_view> prefixes) noexcept {
-  return std::any_of(prefixes.begin(), prefixes.end(),
-                     [&](std::string_view prefix) { return text.starts_with(prefix); });
-}
-
 /// Recognizes registry module addresses: `[HOST/]NAMESPACE/NAME/SYSTEM[//SUBDIRECTORY]`.
 class RegistrySource {
  public:
@@ -99,8 +93,9 @@ class RemoteSource {
   [[nodiscard]] bool is_recognized() const noexcept {
     if (is_url() || is_ssh_address()) return true;
     if (package_.starts_with("github.com/")) return std::ranges::count(package_, '/') >= 2;
-    return starts_with_any(package_, {"/", "\\\\", "bitbucket.org/"}) ||
-           package_.find(".amazonaws.com/") != npos || package_.find("googleapis.com/") != npos;
+    return package_.starts_with('/') || package_.starts_with("\\\\") ||
+           package_.starts_with("bitbucket.org/") || package_.find(".amazonaws.com/") != npos ||
+           package_.find("googleapis.com/") != npos;
   }
 
   /// Only the scheme is checked.

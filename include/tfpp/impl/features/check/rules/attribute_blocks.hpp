@@ -149,9 +149,8 @@ class AttributeBlockCheck : public ContextCheck {
     bool is_reported = false;
     const auto check = [&](const SyntaxNode& reference, const ValueReader& text) {
       const std::string subject = subject_of(reference);
-      const auto& names = loop.iterators;
       if (is_reported || visible_.contains(subject) ||
-          std::ranges::find(names, reference.text()) != names.end())
+          std::ranges::contains(loop.iterators, reference.text()))
         return;
       is_reported = true;
       const std::string_view type = loop.dynamic.label(0);

@@ -4,6 +4,7 @@
 #include <tfpp/impl/features/check/rules/rule_check.hpp>
 #include <tfpp/impl/language/syntax/address/step_scanner.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <string>
 #include <string_view>
@@ -73,9 +74,7 @@ class LintCheck : public RuleCheck {
         "client_secret", "password", "private_key",   "secret_access_key",
         "secret_key",    "token",    "shared_secret", "secret_string",
     };
-    for (const std::string_view secret : names)
-      if (name == secret) return true;
-    return name.ends_with("_password");
+    return std::ranges::contains(names, name) || name.ends_with("_password");
   }
 
   /// Returns whether Terraform reads the string at `position` as a constant.
@@ -90,15 +89,9 @@ class LintCheck : public RuleCheck {
 
   /// Returns whether the node is directly enclosed in `"${` and `}"`.
   static bool is_quoted(std::string_view text, const SyntaxNode& node) noexcept {
-    constexpr std::string_view whitespace = " \t\r\n";
-    std::size_t begin = node.begin_offset();
-    while (begin > 0 && (whitespace.find(text[begin - 1]) != std::string_view::npos ||
-                         text[begin - 1] == '~' || text[begin - 1] == '('))
-      --begin;
-    std::size_t end = node.end_offset();
-    while (end < text.size() && (whitespace.find(text[end]) != std::string_view::npos ||
-                                 text[end] == '~' || text[end] == ')'))
-      ++end;
+    const std::size_t begin = text.substr(0, node.begin_offset()).find_last_not_of(" \t\r\n~(") + 1;
+    const std::size_t end =
+        (std::min)(text.find_first_not_of(" \t\r\n~)", node.end_offset()), text.size());
     return text.substr(0, begin).ends_with("\"${") && text.substr(end).starts_with("}\"");
   }
 };

@@ -45,7 +45,8 @@ class TypeConstraint {
   [[nodiscard]] Converted convert(const EvaluatedValue& value, EvaluationBudget& budget) const;
 
  private:
-  static EvaluatedValue filled(const EvaluatedValue& value, const TypeDefaults& defaults);
+  /// @param defaults null if there are none
+  static EvaluatedValue filled(const EvaluatedValue& value, const TypeDefaults* defaults);
 
   static EvaluatedValue filled_elements(const EvaluatedValue& value, const TypeDefaults& defaults);
 

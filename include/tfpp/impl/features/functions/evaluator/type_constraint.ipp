@@ -75,31 +75,28 @@ class DefaultsReader {
   std::string_view source_;
 };
 
-TFPP_INLINE TypeConstraint::TypeConstraint(const Type& type) {
-  const ParsedSyntax parsed = parse_expression(type.text());
-  type_ = type_of_words(parsed.tree().root());
-  defaults_ = DefaultsReader(type.text()).read(parsed.tree().root());
-}
+TFPP_INLINE TypeConstraint::TypeConstraint(const Type& type)
+    : TypeConstraint(parse_expression(type.text()).tree().root(), type.text()) {}
 
 TFPP_INLINE TypeConstraint::TypeConstraint(const SyntaxNode& type, std::string_view source)
     : type_(type_of_words(type)), defaults_(DefaultsReader(source).read(type)) {}
 
 TFPP_INLINE Converted TypeConstraint::convert(const EvaluatedValue& value) const {
   // Defaults can make the value much larger, so the budget is chosen after they are applied.
-  return detail::convert(defaults_ ? filled(value, *defaults_) : value, type_);
+  return detail::convert(filled(value, defaults_.get()), type_);
 }
 
 TFPP_INLINE Converted TypeConstraint::convert(const EvaluatedValue& value,
                                               EvaluationBudget& budget) const {
   if (defaults_ && !budget.spend(value.weight())) return {};
-  return detail::convert(defaults_ ? filled(value, *defaults_) : value, type_, budget);
+  return detail::convert(filled(value, defaults_.get()), type_, budget);
 }
 
 TFPP_INLINE EvaluatedValue TypeConstraint::filled(const EvaluatedValue& value,
-                                                  const TypeDefaults& defaults) {
-  if (!value.has_content() || value.type().is_primitive()) return value;
-  return with_marks((grammar::has_keys(value.kind()) ? filled_members(value, defaults)
-                                                     : filled_elements(value, defaults)),
+                                                  const TypeDefaults* defaults) {
+  if (defaults == nullptr || !value.has_content() || value.type().is_primitive()) return value;
+  return with_marks((grammar::has_keys(value.kind()) ? filled_members(value, *defaults)
+                                                     : filled_elements(value, *defaults)),
                     marks_of(value));
 }
 
@@ -108,8 +105,7 @@ TFPP_INLINE EvaluatedValue TypeConstraint::filled_elements(const EvaluatedValue&
   std::vector<EvaluatedValue> elements;
   for (std::size_t i = 0; i < value.size(); ++i) {
     const auto* inner = defaults.find(defaults.is_tuple, std::to_string(i));
-    elements.push_back(inner == nullptr ? value.elements()[i]
-                                        : filled(value.elements()[i], *inner));
+    elements.push_back(filled(value.elements()[i], inner));
   }
   if (elements.empty()) return value;
   if (value.has_known_size() && value.has_known_order())
@@ -124,14 +120,12 @@ TFPP_INLINE EvaluatedValue TypeConstraint::filled_members(const EvaluatedValue& 
   std::map<std::string, EvaluatedValue, std::less<>> members;
   for (std::size_t i = 0; i < value.size(); ++i) {
     const auto* inner = defaults.find(defaults.is_object, value.key(i));
-    members[value.key(i)] =
-        inner == nullptr ? value.elements()[i] : filled(value.elements()[i], *inner);
+    members[value.key(i)] = filled(value.elements()[i], inner);
   }
   for (const auto& [name, otherwise] : defaults.values) {
     const auto given = members.find(name);
     if (given != members.end() && !given->second.is_null()) continue;
-    const auto* inner = defaults.find(true, name);
-    members[name] = inner == nullptr ? otherwise : filled(otherwise, *inner);
+    members[name] = filled(otherwise, defaults.find(true, name));
   }
   std::vector<EvaluatedValue::Member> all;
   all.reserve(members.size());

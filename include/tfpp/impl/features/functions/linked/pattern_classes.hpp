@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/features/functions/linked/patterns.hpp>
 
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -54,10 +55,7 @@ inline bool is_recent_script(std::string_view name) {
   static constexpr std::string_view scripts[] = {
       "Beriaerfe", "Garay", "Gurungkhema", "Kiratrai",   "Olonal",      "Sidetic",
       "Sunuwar",   "Taiyo", "Todhri",      "Tolongsiki", "Tulutigalari"};
-  const std::string wanted = loose_name(name);
-  for (const std::string_view script : scripts)
-    if (script == wanted) return true;
-  return false;
+  return std::ranges::contains(scripts, loose_name(name));
 }
 
 /// Returns what to write between brackets for a class, or nothing if it is unknown whether the
