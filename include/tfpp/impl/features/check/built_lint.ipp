@@ -33,7 +33,9 @@ class BuiltLint {
       file_ = file.name;
       for (const BlockView& block : file.document->blocks()) {
         block_ = node_of(block);
-        if (with_loaded || block_.is_built()) check_block(block);
+        if (with_loaded || block_.is_built())
+          for_each_value_in(block,
+                            [this](const ValuePosition& position) { check_value(position); });
       }
     }
     return std::move(found_);
@@ -49,10 +51,6 @@ class BuiltLint {
       for (const auto [written, other] : node_of(block).notes())
         if (other.empty()) printed_.emplace(written.text());
     }
-  }
-
-  void check_block(const BlockView& block) {
-    for_each_value_in(block, [this](const ValuePosition& position) { check_value(position); });
   }
 
   void check_value(const ValuePosition& position) {

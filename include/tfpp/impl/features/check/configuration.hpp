@@ -110,10 +110,9 @@ class ConfigurationCheck {
         called_.insert(call.child);
     }
     add(found, scrutiny);
-    module_check.child_modules().for_each_local_call(
-        [&](const std::string& path, const BlockView& call) {
-          cycles_.add(module.folder(), path, call);
-        });
+    // Only a directory that all callers share can be part of a cycle.
+    for (const ChildModules::Call& call : module_check.child_modules().calls())
+      if (!call.depends_on_caller) cycles_.add(module.folder(), call.path, call.block);
   }
 
   /// Drops the warnings that have turned out to be errors, and the notes that are given again.

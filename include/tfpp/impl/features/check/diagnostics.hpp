@@ -105,7 +105,7 @@ class CheckDiagnostics {
     const auto [known, is_new] = silenced_.try_emplace(block);
     std::vector<std::string>& rules = known->second;
     if (is_new) for_each_ignored_rule(block, [&](std::string_view id) { rules.emplace_back(id); });
-    return is_one_of(rules, rule);
+    return std::ranges::contains(rules, rule);
   }
 
  private:

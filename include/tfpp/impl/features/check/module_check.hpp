@@ -41,30 +41,30 @@ class ModuleCheck {
   [[nodiscard]] const ChildModules& child_modules() const noexcept { return children_; }
 
   [[nodiscard]] CheckProblems run() {
-    for (const std::unique_ptr<RuleCheck>& check : rules_.all()) check->on_start();
+    for (const std::unique_ptr<RuleCheck>& check : rules_.all) check->on_start();
     for (const CheckedFile& file : module_.files()) check_file(*file.document);
-    for (const std::unique_ptr<RuleCheck>& check : rules_.all()) check->on_finish();
+    for (const std::unique_ptr<RuleCheck>& check : rules_.all) check->on_finish();
     return std::move(problems_);
   }
 
  private:
   void check_file(const Document& file) {
-    for (const std::unique_ptr<RuleCheck>& check : rules_.all()) check->on_file(file);
+    for (const std::unique_ptr<RuleCheck>& check : rules_.all) check->on_file(file);
     if (file.kind() != FileKind::configuration) return;
     for (const BlockView& block : file.blocks()) check_block(block);
     custom_rules_.check(file, module_.merged(), problems_);
   }
 
   void check_block(const BlockView& block) {
-    for (RuleCheck* check : rules_.for_blocks()) check->on_block(block);
+    for (RuleCheck* check : rules_.for_blocks) check->on_block(block);
     const auto visit = [&](const ValuePosition& position) { check_value(position); };
-    if (rules_.for_values().empty()) return walk_expressions(node_of(block), visit);
+    if (rules_.for_values.empty()) return walk_expressions(node_of(block), visit);
     for_each_value_in(block, visit);
   }
 
   void check_value(const ValuePosition& position) {
     if (problems_.is_full()) return;
-    for (RuleCheck* check : rules_.for_values()) check->on_value(position);
+    for (RuleCheck* check : rules_.for_values) check->on_value(position);
     const TextRole role =
         is_backend_template(position) ? TextRole::template_text : role_at(position);
     if (role == TextRole::data || is_literal_for_target(position)) return;
@@ -92,10 +92,10 @@ class ModuleCheck {
 
   void check_expression(const CheckedExpression& expression) {
     if (overrides_.replace(expression.position)) {
-      for (const std::unique_ptr<RuleCheck>& check : rules_.all())
+      for (const std::unique_ptr<RuleCheck>& check : rules_.all)
         check->on_replaced_expression(expression);
     } else {
-      for (RuleCheck* check : rules_.for_expressions()) check->on_expression(expression);
+      for (RuleCheck* check : rules_.for_expressions) check->on_expression(expression);
     }
   }
 

@@ -42,7 +42,7 @@ namespace tfpp::detail {
 /// Returns the built-in rules that apply to a module. Each hook runs in the order of this list,
 /// which decides the order of findings at one location.
 inline RuleSet built_in_rules(const RuleContext& context, bool lint) {
-  RuleSet set(context);
+  RuleSet set{context};
   set.add<SettingsCheck>();
   set.add<SchemaNameCheck>();
   set.add<EncryptionCheck>();

@@ -51,9 +51,10 @@ inline void check_names(const CheckOptions& options) {
 inline Diagnostics enabled(const Diagnostics& found, const CheckOptions& options) {
   Diagnostics out;
   for (Diagnostic& diagnostic : found.with_notes()) {
-    if (is_one_of(options.disabled, diagnostic.rule)) continue;
+    if (std::ranges::contains(options.disabled, diagnostic.rule)) continue;
     // What is too deep to parse still loads, but it cannot pass a check.
-    if (is_one_of(options.errors, diagnostic.rule) || diagnostic.violates(rules::too_deep))
+    if (std::ranges::contains(options.errors, diagnostic.rule) ||
+        diagnostic.violates(rules::too_deep))
       diagnostic.severity = Severity::error;
     out.add(std::move(diagnostic));
   }

@@ -97,13 +97,6 @@ class ChildModules {
     }
   }
 
-  /// Calls `found(path, call)` for each call with a directory that all callers share.
-  template <class Found>
-  void for_each_local_call(const Found& found) const {
-    for (const Call& call : calls_)
-      if (!call.depends_on_caller) found(call.path, call.block);
-  }
-
   /// Returns `called` as a function of a `module` block. It refers to this object.
   [[nodiscard]] ChildLookup lookup() const {
     return [this](const BlockView& call) { return called(call.label(0)); };

@@ -22,22 +22,13 @@ struct ExpressionShape {
   /// Linear.
   static ExpressionShape of(const ValueReader& value) {
     ExpressionShape shape;
-    shape.add(value, false);
+    for_each_syntax_in(value, [&](const SyntaxTree& tree, const ValueReader&) {
+      visit(tree.root(), [&](const SyntaxNode& node) { shape.add(node); });
+    });
     return shape;
   }
 
  private:
-  void add(const ValueReader& value, bool is_key) {
-    for (const ValueReader element : if_literal(value)) add(element, false);
-    for (const ObjectMember& member : if_literal(value).members()) {
-      add(member.key, true);
-      add(member.value, false);
-    }
-    with_syntax_of(value, is_key, [&](const SyntaxTree& tree) {
-      visit(tree.root(), [&](const SyntaxNode& node) { add(node); });
-    });
-  }
-
   void add(const SyntaxNode& node) {
     using enum SyntaxKind;
     for (const SyntaxKind kind : {template_if, for_tuple, for_object, template_for, splat})

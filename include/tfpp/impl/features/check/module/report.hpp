@@ -26,10 +26,6 @@ struct CheckProblem : Finding {
   NodeRef error_message{};
 };
 
-inline bool is_one_of(const std::vector<std::string>& list, std::string_view text) noexcept {
-  return std::find(list.begin(), list.end(), text) != list.end();
-}
-
 /// Collects the problems that the rules find.
 class CheckProblems {
  public:
@@ -52,7 +48,7 @@ class CheckProblems {
   }
 
   [[nodiscard]] bool is_disabled(const Rule& rule) const noexcept {
-    return is_one_of(disabled_, rule.id);
+    return std::ranges::contains(disabled_, rule.id);
   }
   /// Returns whether further problems are dropped. The limit is higher than the number reported,
   /// because rules do not run in source order and the earliest problems must be kept.

@@ -8,6 +8,7 @@
 #include <tfpp/impl/features/check/module/value_references.hpp>
 #include <tfpp/impl/load/schema/provider_source.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -149,7 +150,7 @@ TFPP_INLINE const ProviderFunctions* ModuleScope::functions_of(std::string_view 
 }
 
 TFPP_INLINE void ModuleScope::lacks_library(std::string_view operation) {
-  if (!is_one_of(lacking_, operation)) lacking_.emplace_back(operation);
+  if (!std::ranges::contains(lacking_, operation)) lacking_.emplace_back(operation);
 }
 
 TFPP_INLINE const EvaluatedValue* ModuleScope::find_iterator(std::string_view name) const noexcept {

@@ -49,11 +49,11 @@ class RegistrySource {
   static bool is_name(std::string_view text) noexcept {
     const auto may_be_inside = [](char c) { return is_letter_or_digit(c) || c == '-' || c == '_'; };
     return !text.empty() && text.size() <= max_length && is_letter_or_digit(text.front()) &&
-           is_letter_or_digit(text.back()) && std::all_of(text.begin(), text.end(), may_be_inside);
+           is_letter_or_digit(text.back()) && std::ranges::all_of(text, may_be_inside);
   }
   static bool is_system(std::string_view text) noexcept {
     return !text.empty() && text.size() <= max_length &&
-           std::all_of(text.begin(), text.end(), is_lower_or_digit);
+           std::ranges::all_of(text, is_lower_or_digit);
   }
   /// A registry host must contain a dot and must not be a known version control host.
   static bool is_host(std::string_view text) {

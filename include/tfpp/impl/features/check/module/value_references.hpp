@@ -23,20 +23,25 @@ void with_syntax_of(const ValueReader& value, bool is_key, const Found& found) {
   with_syntax_as(value, text_role_of(value, is_key), found);
 }
 
+/// Calls `found(const SyntaxTree&, const ValueReader& text)` for every expression and template in a
+/// value, including its object keys. Linear.
+template <class Found>
+void for_each_syntax_in(const ValueReader& value, const Found& found, bool is_key = false) {
+  for (const ValueReader element : if_literal(value)) for_each_syntax_in(element, found);
+  for (const ObjectMember& member : if_literal(value).members()) {
+    for_each_syntax_in(member.key, found, true);
+    for_each_syntax_in(member.value, found);
+  }
+  with_syntax_of(value, is_key, [&](const SyntaxTree& tree) { found(tree, value); });
+}
+
 /// Calls `found(const SyntaxNode& reference, const ValueReader& text)` for every reference in a
 /// value, including references in object keys. Linear.
 template <class Found>
-void for_each_reference_in(const ValueReader& value, const Found& found, bool is_key = false) {
-  for (const ValueReader element : if_literal(value)) for_each_reference_in(element, found);
-  for (const ObjectMember& member : if_literal(value).members()) {
-    for_each_reference_in(member.key, found, true);
-    for_each_reference_in(member.value, found);
-  }
-  with_syntax_of(value, is_key, [&](const SyntaxTree& tree) {
+void for_each_reference_in(const ValueReader& value, const Found& found) {
+  for_each_syntax_in(value, [&](const SyntaxTree& tree, const ValueReader& text) {
     for_each_reference(tree, {},
-                       [&](const SyntaxNode& reference, const std::vector<std::string_view>&) {
-                         found(reference, value);
-                       });
+                       [&](const SyntaxNode& reference, const auto&) { found(reference, text); });
   });
 }
 

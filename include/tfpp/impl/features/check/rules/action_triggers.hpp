@@ -9,6 +9,7 @@
 #include <tfpp/impl/language/grammar/address_words.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <string>
 #include <string_view>
@@ -55,7 +56,7 @@ class ActionTriggerCheck : public RuleCheck {
     const ValueReader events = trigger.argument("events");
     for (const ValueReader event : if_literal(events)) {
       const std::string name = event.try_as<std::string>().value_or("");
-      if (is_one_of(seen, name)) {
+      if (std::ranges::contains(seen, name)) {
         problems_.add({rules::action_trigger, joined({"Duplicate \"", name, "\" event"}),
                        "Each event may be listed only once. Remove the duplicate."},
                       part_of(event));

@@ -234,8 +234,7 @@ class AddressCheck : public RuleCheck {
   void check_import_instance(const BlockView& block, const TargetAddress& address,
                              const ReferenceSteps& steps, const BlockView& resource) {
     if (module_.is_for_opentofu() || block.argument("for_each").exists()) return;
-    const bool has_count = resource.argument("count").exists();
-    const bool has_for_each = resource.argument("for_each").exists();
+    const auto [has_count, has_for_each] = module_.repetition_of(resource);
     std::string detail;
     if (address.key == 0) {
       if (!has_count && !has_for_each) return;

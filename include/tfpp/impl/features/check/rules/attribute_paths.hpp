@@ -30,10 +30,10 @@ class AttributePathCheck : public ContextCheck {
     if (!schema || overrides_.replace(block, argument)) return;
     for (const ValueReader element : if_literal(
              block.static_block(grammar::resource_lifecycle_block.name).argument(argument))) {
-      const ParsedSyntax parsed = parse_expression(text_in(element));
-      if (!parsed.ok() || parsed.tree().root().kind() != SyntaxKind::reference) continue;
+      const std::optional<ParsedSyntax> parsed = parse_bare_reference(element);
+      if (!parsed) continue;
       const SchemaItem last =
-          check_body({element, ReferenceSteps(parsed.tree().root())}, 0, schema);
+          check_body({element, ReferenceSteps(parsed->tree().root())}, 0, schema);
       if (!last.is_read_only()) continue;
       problems_.add(
           {rules::redundant_ignore_changes,

@@ -193,10 +193,9 @@ class CallFlowCheck final : private CertainValues {
     });
   }
 
-  /// A quick test that is never false for an expression with a reference to one of the roots.
-  static bool may_read(const ValueReader& value, std::string_view root, std::string_view other) {
-    const std::string_view text = text_in(value);
-    return text.contains(root) || text.contains(other);
+  /// A quick test that is never false for an expression with a reference to `each` or `count`.
+  static bool may_read_instance(const ValueReader& value) {
+    return text_in(value).contains("each") || text_in(value).contains("count");
   }
 
   void check_resource(ModuleInstance& module, const BlockView& block) {
@@ -209,7 +208,7 @@ class CallFlowCheck final : private CertainValues {
       const Site site = all.site(i);
       if (!budget().spend(values.size()) || breaks_precondition(site, lifecycle)) return;
       for (const ValueReader& value : values)
-        if (i == 0 || may_read(value, "each", "count")) evaluate(site, value);
+        if (i == 0 || may_read_instance(value)) evaluate(site, value);
     }
   }
 

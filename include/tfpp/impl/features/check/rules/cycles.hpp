@@ -209,10 +209,10 @@ class CycleCheck : public RuleCheck {
     if (!to) return;
     if (*to != from) return graph_.add(from, *to, part_of(expression.position.value, steps));
     if (expression.block().row() == grammar::locals_block) {
-      report_self(expression, steps,
-                  {rules::self_referencing_local,
-                   joined({"The local value \"", expression.argument(),
-                           "\" refers to itself. Move its input into a separate local value."})});
+      problems_.add({rules::self_referencing_local,
+                     joined({"The local value \"", expression.argument(),
+                             "\" refers to itself. Move its input into a separate local value."})},
+                    part_of(expression.position.value, steps));
     } else if (is_resource(expression.block())) {
       check_self(expression, steps);
     }
@@ -334,22 +334,22 @@ class CycleCheck : public RuleCheck {
       return;
     const std::size_t name = find_address_root(steps[0]) == nullptr ? 1 : 2;
     if (steps.is_key(name + 1)) return;
-    report_self(
-        expression, steps,
+    problems_.add(
         {rules::self_referential_block,
          joined({block.address(),
                  " refers to its own attributes, which are unknown until it is created. Only its "
-                 "provisioners, connections and postconditions may refer to it, as self."})});
+                 "provisioners, connections and postconditions may refer to it, as self."})},
+        part_of(expression.position.value, steps));
   }
   /// OpenTofu evaluates `enabled` while the resource is null, so only reading an attribute fails.
   void check_enabled(const CheckedExpression& expression, const ReferenceSteps& steps) {
     if (!steps.is_name(address_size(find_address_root(steps[0])))) return;
     for_each_evaluated_reference(expression.tree, {}, [&](const SyntaxNode& reference) {
       if (reference.index() != steps.node().index()) return;
-      report_self(expression, steps,
-                  {rules::invalid_enabled_argument,
-                   joined({"enabled decides whether ", expression.block().address(),
-                           " exists, so it cannot read that block's own attributes."})});
+      problems_.add({rules::invalid_enabled_argument,
+                     joined({"enabled decides whether ", expression.block().address(),
+                             " exists, so it cannot read that block's own attributes."})},
+                    part_of(expression.position.value, steps));
     });
   }
   /// Returns whether the block is certain to have at least one instance.
@@ -363,11 +363,6 @@ class CycleCheck : public RuleCheck {
   }
 
   // Reporting.
-
-  void report_self(const CheckedExpression& expression, const ReferenceSteps& steps,
-                   Finding finding) {
-    problems_.add(std::move(finding), part_of(expression.position.value, steps));
-  }
 
   void report(std::vector<Edge> cycle) {
     constexpr std::size_t max_listed = 10;

@@ -5,6 +5,7 @@
 #include <tfpp/impl/language/syntax/address/dotted_keys.hpp>
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -23,11 +24,13 @@ class DottedMapKeyCheck : public ContextCheck {
     if (!entries.is_list() || overrides_.replace(block, argument)) return;
     const SchemaItem schema = module_.schemas().of(block);
     for (const ValueReader entry : entries) {
-      const ParsedSyntax parsed = parse_expression(text_in(entry));
-      if (!parsed.ok() || parsed.tree().root().kind() != SyntaxKind::reference) continue;
-      const ReferenceSteps steps(parsed.tree().root());
+      const std::optional<ParsedSyntax> parsed = parse_bare_reference(entry);
+      if (!parsed) continue;
+      const ReferenceSteps steps(parsed->tree().root());
       const std::size_t key = schema ? dotted_key(steps, schema.type()) : likely_dotted_key(steps);
-      if (key != none) report(entry, steps, key);
+      if (key == none) continue;
+      problems_.add({rules::dotted_map_key, dotted_key_advice(text_in(entry), steps, key)},
+                    part_of(entry), Severity::warning);
     }
   }
 
@@ -48,11 +51,6 @@ class DottedMapKeyCheck : public ContextCheck {
       }
     }
     return none;
-  }
-
-  void report(const ValueReader& entry, const ReferenceSteps& steps, std::size_t key) {
-    problems_.add({rules::dotted_map_key, dotted_key_advice(text_in(entry), steps, key)},
-                  part_of(entry), Severity::warning);
   }
 };
 

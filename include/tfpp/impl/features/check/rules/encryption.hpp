@@ -134,8 +134,7 @@ class EncryptionCheck : public RuleCheck {
                             "Expected a method's type and name, such as method.aes_gcm.main."},
                            part_of(method));
     }
-    const bool is_enforced = block.argument("enforced").try_as<bool>().value_or(false);
-    if (is_enforced && steps[1] == "unencrypted") {
+    if (is_flag_set(block, "enforced") && steps[1] == "unencrypted") {
       problems_.add({rules::enforced_encryption,
                      "\"enforced\" requires encryption, but this method does not encrypt. Choose "
                      "another method, or set \"enforced\" to false."},

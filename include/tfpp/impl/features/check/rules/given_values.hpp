@@ -118,16 +118,16 @@ class GivenValues {
           variable.is_secret);
     }
     const Binding binding = binding_of(module_.merged_block(variable.block), &converted.value);
-    if (binding == Binding::by_default) return check_default_of(variable, name, part, problems);
+    if (binding == Binding::by_default) return check_default_of(variable, part, problems);
     if (binding == Binding::refused_null) return problems.add(null_variable(name), part);
-    check_validations(variable, name, converted.value, part, problems);
+    check_validations(variable, converted.value, part, problems);
   }
 
   /// Validates the default of each variable for which `is_given(name)` is false.
   template <class IsGiven>
   void check_defaults(const IsGiven& is_given, const DocumentPart& part, CheckProblems& problems) {
     for (const auto& [name, found] : validated_)
-      if (!is_given(name)) check_default_of(*found, name, part, problems);
+      if (!is_given(name)) check_default_of(*found, part, problems);
   }
 
  private:
@@ -149,20 +149,18 @@ class GivenValues {
     return false;
   }
 
-  void check_default_of(const Variable& variable, std::string_view name, const DocumentPart& part,
+  void check_default_of(const Variable& variable, const DocumentPart& part,
                         CheckProblems& problems) {
     const ValueReader value = overrides_.get(variable.block, "default");
     if (!value.exists()) return;
     const EvaluatedArgument result = scope_.evaluate(value);
     const Converted converted =
         module_.constraint(overrides_.get(variable.block, "type")).convert(result.value);
-    if (result.ok() && converted.ok())
-      check_validations(variable, name, converted.value, part, problems);
+    if (result.ok() && converted.ok()) check_validations(variable, converted.value, part, problems);
   }
 
-  void check_validations(const Variable& variable, std::string_view name,
-                         const EvaluatedValue& value, const DocumentPart& part,
-                         CheckProblems& problems) {
+  void check_validations(const Variable& variable, const EvaluatedValue& value,
+                         const DocumentPart& part, CheckProblems& problems) {
     if (!variable.validated) return;
     for (const BlockView& validation : variable.validated.blocks()) {
       if (validation.row() != grammar::validation_block || problems.is_full()) continue;
@@ -170,7 +168,7 @@ class GivenValues {
       // `ConditionCheck` already reports a condition without references.
       if (!condition.exists() || !refers_to_anything(condition)) continue;
       // With a mark, the evaluator would leave more results unknown.
-      ScopeWithVariable scope(scope_, name, value, variable.is_secret);
+      ScopeWithVariable scope(scope_, variable.block.label(0), value, variable.is_secret);
       const EvaluatedArgument result =
           evaluate_condition(condition, scope_, scope, part, problems,
                              [&] { return evaluate_value(condition, scope, scope_.budget()); });

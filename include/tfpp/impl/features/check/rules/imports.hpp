@@ -205,8 +205,7 @@ class ImportCheck {
   bool check_to(const ValueReader& to, const Target& target) {
     // `AddressCheck` reports a resource that is not declared.
     if (!target.resource) return true;
-    const bool has_count = target.resource.argument("count").exists();
-    const bool has_for_each = target.resource.argument("for_each").exists();
+    const auto [has_count, has_for_each] = module_.repetition_of(target.resource);
     if (!target.key) {
       if (!has_count && !has_for_each) return true;
       return fail_instance(

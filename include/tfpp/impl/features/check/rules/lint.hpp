@@ -21,8 +21,7 @@ class LintCheck : public RuleCheck {
   void on_block(const BlockView& block) override {
     if (!is_row_named(block.row(), grammar::variable_block)) return;
     const ValueReader default_value = block.argument("default");
-    if (block.argument("sensitive").try_as<bool>().value_or(false) &&
-        is_secret_value(default_value)) {
+    if (is_flag_set(block, "sensitive") && is_secret_value(default_value)) {
       report_sensitive(part_of(default_value),
                        "The default of this sensitive variable is stored in the file as plain "
                        "text. Remove the default, and supply the value when you run Terraform.");

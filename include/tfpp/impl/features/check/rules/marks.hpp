@@ -115,7 +115,7 @@ class MarkCheck : public ContextCheck {
     for (const ArgumentView& argument : call.arguments()) {
       if (grammar::find_argument(call.row(), argument.name) != nullptr) continue;
       const BlockView variable = child->find(grammar::variable_block.name, {argument.name});
-      if (!variable || variable.argument("ephemeral").try_as<bool>().value_or(false)) continue;
+      if (!variable || is_flag_set(variable, "ephemeral")) continue;
       const ValueReader value = overrides_.get(call, argument);
       if (!has_mark(marks_of(value, child->constraint(variable.argument("type"))),
                     EvaluatedMarks::ephemeral))

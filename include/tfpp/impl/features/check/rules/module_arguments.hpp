@@ -24,15 +24,14 @@ class ModuleArgumentCheck : public ContextCheck {
 
  private:
   void check_call(const BlockView& call, const CheckedModule& child) {
-    std::unique_ptr<GivenValues>& variables = variables_[&child];
-    if (!variables) variables = std::make_unique<GivenValues>(child);
+    GivenValues& variables = variables_.try_emplace(&child, child).first->second;
     std::unordered_set<std::string_view> given;
     const auto check = [&](std::string_view name, const ValueReader& value) {
       given.insert(name);
-      if (variables->accepts_anything(name)) return;
+      if (variables.accepts_anything(name)) return;
       const EvaluatedArgument result = scope_.evaluate(value);
       // `EvaluationCheck` reports errors in the value itself.
-      if (result.ok()) variables->check(name, result.value, part_of(value), problems_);
+      if (result.ok()) variables.check(name, result.value, part_of(value), problems_);
     };
     for (const ArgumentView& argument : call.arguments()) {
       if (grammar::find_argument(call.row(), argument.name) == nullptr)
@@ -42,11 +41,11 @@ class ModuleArgumentCheck : public ContextCheck {
       for (const ArgumentView& argument : escape.arguments()) check(argument.name, argument.value);
     }
     if (overrides_.touch(call)) return;
-    variables->check_defaults([&](std::string_view name) { return given.contains(name); },
-                              part_of(call), problems_);
+    variables.check_defaults([&](std::string_view name) { return given.contains(name); },
+                             part_of(call), problems_);
   }
 
-  std::unordered_map<const CheckedModule*, std::unique_ptr<GivenValues>> variables_{};
+  std::unordered_map<const CheckedModule*, GivenValues> variables_{};
 };
 
 }  // namespace tfpp::detail

@@ -79,11 +79,10 @@ class ModuleUnderTest {
     if (!block || has_wrong_key(block, steps, object.end)) return Expected::is_missing;
     const std::vector<BlockView> lifecycles =
         block.static_blocks(grammar::resource_lifecycle_block.name);
-    const bool can_fail =
-        std::any_of(lifecycles.begin(), lifecycles.end(), [](const BlockView& lifecycle) {
-          return !lifecycle.static_blocks(grammar::precondition_block.name).empty() ||
-                 !lifecycle.static_blocks(grammar::postcondition_block.name).empty();
-        });
+    const bool can_fail = std::ranges::any_of(lifecycles, [](const BlockView& lifecycle) {
+      return !lifecycle.static_blocks(grammar::precondition_block.name).empty() ||
+             !lifecycle.static_blocks(grammar::postcondition_block.name).empty();
+    });
     return can_fail ? Expected::can_fail : Expected::has_no_condition;
   }
 

@@ -165,12 +165,11 @@ class ReferenceTextCheck : public RuleCheck {
 
   [[nodiscard]] bool is_declared(const Address& address) const {
     switch (address.kind) {
-      case AddressKind::variable:
-        return module_.find(grammar::variable_block.name, {address.name}).exists();
       case AddressKind::local:
         return module_.has_local(address.name);
+      case AddressKind::variable:
       case AddressKind::module:
-        return module_.find(grammar::module_block.name, {address.name}).exists();
+        return module_.find(declaring_block(address.kind).name, {address.name}).exists();
       case AddressKind::resource:
       case AddressKind::data:
       case AddressKind::ephemeral:

@@ -176,11 +176,12 @@ class ReferenceCheck : public RuleCheck {
   void check_object(const CheckedExpression& expression, const Steps& steps,
                     const AddressRoot& root) {
     if (!steps.is_name(1)) {
+      std::string_view examples = root.attributes.empty() ? "name" : root.attributes;
       return report(expression, steps, 1,
                     {rules::invalid_reference,
                      joined({"\"", root.word,
                              "\" cannot be used on its own. Select one of its attributes, as in ",
-                             root.word, ".", example_of(root.kind), "."})});
+                             root.word, ".", grammar::take_word(examples), "."})});
     }
     const std::string_view name = steps[1];
     switch (root.kind) {
@@ -196,20 +197,6 @@ class ReferenceCheck : public RuleCheck {
         return check_count(expression, steps, name);
       default:
         return check_environment(expression, steps, root, name);
-    }
-  }
-  static std::string_view example_of(AddressKind kind) noexcept {
-    switch (kind) {
-      case AddressKind::each:
-        return "key";
-      case AddressKind::count:
-        return "index";
-      case AddressKind::path:
-        return "module";
-      case AddressKind::terraform:
-        return "workspace";
-      default:
-        return "name";
     }
   }
 

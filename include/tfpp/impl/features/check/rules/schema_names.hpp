@@ -14,8 +14,7 @@ namespace tfpp::detail {
 /// Checks that the schemas cover the module's providers and resource types.
 class SchemaNameCheck : public RuleCheck {
  public:
-  explicit SchemaNameCheck(const RuleContext& context)
-      : RuleCheck(context), schemas_(context.module.schemas()) {}
+  using RuleCheck::RuleCheck;
 
   void on_start() override {
     for (const CheckedFile& file : module_.files()) {
@@ -93,7 +92,7 @@ class SchemaNameCheck : public RuleCheck {
         part_of(block), Severity::warning);
   }
 
-  const ModuleSchemas& schemas_;
+  const ModuleSchemas& schemas_ = module_.schemas();
   /// The local names that have been reported as missing.
   std::set<std::string_view> missing_{};
 };

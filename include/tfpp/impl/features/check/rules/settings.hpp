@@ -40,11 +40,6 @@ class SettingsCheck : public ContextCheck {
     return false;
   }
 
-  [[nodiscard]] bool is_backend(std::string_view type) const {
-    return detail::is_backend(type,
-                              !module_.target() || !module_.has(grammar::removed_backends_since));
-  }
-
   /// Returns whether no override file replaces the backend.
   [[nodiscard]] bool is_effective(const BlockView& backend) const {
     bool found = false;
@@ -57,7 +52,10 @@ class SettingsCheck : public ContextCheck {
 
   void check_backend(const BlockView& block) {
     const BlockView backend = block.static_block(grammar::backend_block.name);
-    if (!backend || is_backend(backend.label(0)) || !is_effective(backend)) return;
+    const bool has_old_backends =
+        !module_.target() || !module_.has(grammar::removed_backends_since);
+    if (!backend || is_backend(backend.label(0), has_old_backends) || !is_effective(backend))
+      return;
     const std::string nearby = module_.suggest(backend.label(0), [](const auto& consider) {
       for (const BackendRow& row : backend_rows) consider(row.type);
     });

@@ -171,12 +171,11 @@ class UnevaluatedParts : public ContextCheck {
       return !is_inherited_by_provisioner(resource, argument_around(found.outer, part));
     for (const BlockView& provisioner : found.provisioners) {
       const BlockView own = provisioner.static_block(grammar::connection_block.name);
-      if (is_within(part, part_of(own))) return is_unknown_argument(argument_around(own, part));
+      if (is_within(part, part_of(own)))
+        return grammar::find_argument(grammar::connection_block, argument_around(own, part)) ==
+               nullptr;
     }
     return false;
-  }
-  static bool is_unknown_argument(std::string_view name) noexcept {
-    return grammar::find_argument(grammar::connection_block, name) == nullptr;
   }
   /// Returns the name of the argument that contains `part`, or an empty view.
   static std::string_view argument_around(const BlockView& block, const DocumentPart& part) {

@@ -14,8 +14,7 @@ namespace tfpp::detail {
 /// Checks variable definitions files against the variables of the root module.
 class VariableValueCheck : public RuleCheck {
  public:
-  explicit VariableValueCheck(const RuleContext& context)
-      : RuleCheck(context), effective_(context.module.files()) {}
+  using RuleCheck::RuleCheck;
 
   void on_finish() override {
     for (const CheckedFile& file : module_.files(FileKind::variables)) {
@@ -79,7 +78,7 @@ class VariableValueCheck : public RuleCheck {
     variables_->check(name, result.value, part_of(value), problems_);
   }
 
-  RootValues effective_;
+  RootValues effective_{module_.files()};
   std::optional<GivenValues> variables_{};
 };
 
