@@ -21,6 +21,8 @@
 /// What the bodies of functions take, return and share.
 namespace tfpp::detail::functions {
 
+using Values = std::vector<EvaluatedValue>;
+
 /// The bytes that cost one step, as in `EvaluatedValue::weight`.
 inline constexpr std::size_t bytes_per_step = 16;
 /// The size of the longest string that a value can hold.

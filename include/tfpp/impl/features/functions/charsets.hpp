@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/text/ascii_case.hpp>
 #include <tfpp/impl/base/text/byte_encodings.hpp>
 #include <tfpp/impl/base/text/code_point.hpp>
 #include <tfpp/impl/base/text/encoding.hpp>
@@ -123,8 +124,7 @@ inline CallResult convert_text(const FunctionCall& call, bool encodes) {
   if (!coding::pay_for(call, name) || !is_ascii(name)) return {};
   constexpr const char* spaces = " \t\n\v\f\r";
   name.erase(name.find_last_not_of(spaces) + 1).erase(0, name.find_first_not_of(spaces));
-  for (char& c : name) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c | 0x20) : c;
-  const Charset* charset = find_charset(name);
+  const Charset* charset = find_charset(in_lowercase(name));
   if (charset == nullptr) return fail("expected the name of an encoding, such as UTF-16LE", 1);
 
   const std::string& given = call[0].as_string();

@@ -6,6 +6,7 @@
 #include <tfpp/impl/evaluate/convert.hpp>
 #include <tfpp/impl/evaluate/open_types.hpp>
 #include <tfpp/impl/features/functions/call.hpp>
+#include <tfpp/impl/features/functions/coding.hpp>
 #include <tfpp/impl/features/functions/evaluator/known_parts.hpp>
 #include <tfpp/impl/language/grammar/function_table.hpp>
 
@@ -88,11 +89,10 @@ inline CallResult element(const FunctionCall& call) {
       static_cast<std::int64_t>(is_list(from) ? from.size() : from.type().elements().size());
   if (size == 0) return fail("the list is empty, so it has no elements");
   const std::int64_t rest = *wanted % size;
-  if (const auto target = *wanted < 0 ? call.evaluator.scope().target() : std::nullopt) {
-    if (!grammar::available(negative_list_index_since, *target)) return unknown(type);
-    if (rest < 0 && is_tuple(from) && !grammar::available(negative_tuple_index_since, *target))
-      return fail("this version cannot count from the end of a tuple; convert it with tolist()");
-  }
+  if (*wanted < 0 && coding::is_target_before(call, negative_list_index_since))
+    return unknown(type);
+  if (rest < 0 && is_tuple(from) && coding::is_target_before(call, negative_tuple_index_since))
+    return fail("this version cannot count from the end of a tuple; convert it with tolist()");
   const auto at = static_cast<std::size_t>(rest < 0 ? rest + size : rest);
   if (!from.is_known()) return unknown(from.type().elements()[at]);
   return known(with_marks(from.elements()[at], marks_of(from)));

@@ -4,6 +4,7 @@
 #include <tfpp/api/evaluate/budget.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/utf8.hpp>
+#include <tfpp/impl/features/functions/characters.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -31,9 +32,9 @@ constexpr std::size_t find_unescaped(std::string_view pattern, char c) {
 /// Removes the first character. Invalid UTF-8 and the end of the string give U+FFFD.
 constexpr std::uint32_t take_character(std::string_view& from) {
   if (from.empty()) return 0xFFFD;
-  const text::CodePoint first = text::decode_utf8(from, 0);
-  from.remove_prefix(first.length == 0 ? 1 : first.length);
-  return first.length == 0 ? 0xFFFD : first.value;
+  const text::CodePoint first = strings::character_at(from, 0);
+  from.remove_prefix(first.length);
+  return first.value;
 }
 
 enum class Match : std::uint8_t { no, yes, malformed, undecided };
@@ -84,10 +85,7 @@ class NameMatcher {
     for (std::size_t at = 0; at < name.size(); at += step) {
       const Match result = match(pattern, name.substr(at), depth);
       if (result != Match::no && (result != Match::malformed || is_opentofu_)) return result;
-      if (at != 0 && !is_opentofu_) continue;
-      std::string_view rest = name.substr(at);
-      take_character(rest);
-      step = name.size() - at - rest.size();
+      if (at == 0 || is_opentofu_) step = strings::character_at(name, at).length;
     }
     return Match::no;
   }

@@ -14,8 +14,6 @@
 namespace tfpp::detail::functions {
 namespace filters {
 
-using Values = std::vector<EvaluatedValue>;
-
 inline CallResult list_like(const EvaluatedValue& like, Values elements) {
   return known(EvaluatedValue::list(like.type().element(), std::move(elements)));
 }

@@ -3,6 +3,7 @@
 
 #include <tfpp/grammar.hpp>
 #include <tfpp/impl/features/functions/call.hpp>
+#include <tfpp/impl/features/functions/coding.hpp>
 #include <tfpp/impl/features/functions/formatter.hpp>
 #include <tfpp/impl/language/grammar/function_table.hpp>
 
@@ -23,12 +24,11 @@ inline CallResult for_target(const FunctionCall& call, Behavior::Body body,
   bool has_untyped = false;
   for (const EvaluatedValue& argument : call.arguments)
     has_untyped = has_untyped || argument.type().is_dynamic();
-  const std::optional<grammar::Target> target = call.evaluator.scope().target();
-  if (has_untyped && target && !grammar::available(untyped_format_arguments_since, *target))
+  if (has_untyped && coding::is_target_before(call, untyped_format_arguments_since))
     return unknown();
   CallResult result = call[0].is_known() ? body(call) : CallResult();
   // Older versions report no error here.
-  if (has_untyped && !target) result.problem.reset();
+  if (has_untyped && !call.evaluator.scope().target()) result.problem.reset();
   if (!result.value && !result.problem) result.value = EvaluatedValue::unknown(type);
   return result;
 }

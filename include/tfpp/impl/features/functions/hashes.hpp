@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/text/ascii_case.hpp>
 #include <tfpp/impl/base/text/byte_encodings.hpp>
 #include <tfpp/impl/features/functions/call.hpp>
 #include <tfpp/impl/features/functions/coding.hpp>
@@ -61,11 +62,9 @@ inline std::optional<std::string> uuid_namespace(std::string_view name) {
   }
   if (name.size() == 32) return text::from_hex(name);
   if (name.size() == 45) {
-    constexpr std::string_view lower = "urn:uuid:";
-    constexpr std::string_view upper = "URN:UUID:";
-    for (std::size_t i = 0; i < lower.size(); ++i)
-      if (name[i] != lower[i] && name[i] != upper[i]) return std::nullopt;
-    name.remove_prefix(lower.size());
+    constexpr std::string_view urn = "urn:uuid:";
+    if (in_lowercase(name.substr(0, urn.size())) != urn) return std::nullopt;
+    name.remove_prefix(urn.size());
   }
   // Terraform takes any two bytes for braces.
   if (name.size() == 38) name = name.substr(1, 36);

@@ -17,8 +17,6 @@
 namespace tfpp::detail::functions {
 namespace lists {
 
-using Values = std::vector<EvaluatedValue>;
-
 /// Returns a tuple if `like` is one, and a list otherwise, with the marks of `like`.
 inline CallResult sequence_like(const EvaluatedValue& like, Values elements) {
   return known(with_marks(

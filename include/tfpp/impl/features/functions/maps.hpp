@@ -16,7 +16,6 @@
 namespace tfpp::detail::functions {
 namespace maps {
 
-using Values = std::vector<EvaluatedValue>;
 using Members = std::vector<EvaluatedValue::Member>;
 
 inline bool has_members(const EvaluatedValue& value) { return is_map(value) || is_object(value); }

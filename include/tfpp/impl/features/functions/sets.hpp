@@ -15,7 +15,6 @@
 namespace tfpp::detail::functions {
 namespace sets {
 
-using Values = std::vector<EvaluatedValue>;
 enum class Operation : std::uint8_t { unite, intersect, subtract };
 
 /// Returns the elements of `all` that are in `other`, or those that are not.

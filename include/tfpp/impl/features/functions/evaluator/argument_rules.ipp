@@ -77,9 +77,7 @@ TFPP_INLINE std::optional<Finding> check_for_each(const EvaluatedValue& value) {
   }
   if (value.kind() != set || !value.is_wholly_known() || value.size() == 0) return std::nullopt;
   if (!value.type().element().is(string)) return Finding{set_rule, is_of_type};
-  const bool has_null = std::any_of(value.elements().begin(), value.elements().end(),
-                                    [](const EvaluatedValue& item) { return item.is_null(); });
-  if (!has_null) return std::nullopt;
+  if (std::ranges::none_of(value.elements(), &EvaluatedValue::is_null)) return std::nullopt;
   return Finding{set_rule, "The set contains null, which cannot be a key. Remove it."};
 }
 
