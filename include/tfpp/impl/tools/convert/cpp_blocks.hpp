@@ -81,11 +81,6 @@ class BlockTranslator {
     }
   }
 
-  /// Joins calls that are part of a chain.
-  static std::string in_chain(const Pieces& calls) {
-    return separated(calls, std::string(1, break_point));
-  }
-
   /// Returns the class of a block, unless its constructor would reject or reorder the arguments.
   [[nodiscard]] const UntypedClass* class_of(BlockRef at) const {
     const UntypedClass* own = untyped_class(at.row());
@@ -190,8 +185,7 @@ class BlockTranslator {
     for (const CommentedItem& at : commented_items(block.items())) {
       const ArgumentRef own = at.item.as_argument();
       if (own && type != nullptr && grammar::has_word(type->leading, own.name())) {
-        for (std::string& call : CommentCalls(at).on(own.value()).calls(own.name()))
-          out.push_back(std::move(call));
+        out.append_range(CommentCalls(at).on(own.value()).calls(own.name()));
         continue;
       }
       const bool is_blocks =
@@ -312,9 +306,7 @@ class BlockTranslator {
           called(".required_provider", {literal(provider.name()), bracketed("{", parts, "}")}));
       CommentSlots::for_each(provider, [&](const CommentSlot& slot) {
         if (slot.place != CommentPlace::above) return;
-        for (std::string& call :
-             comments.on(slot.item).calls(joined({block.type(), ".", slot.path})))
-          out.push_back(std::move(call));
+        out.append_range(comments.on(slot.item).calls(joined({block.type(), ".", slot.path})));
       });
     }
     return separated(out, "\n");
@@ -343,7 +335,7 @@ class BlockTranslator {
       return called_with_name(".set", literal(name), values.commented(own, reading));
     Pieces calls = comments.on(own).calls(name);
     calls.insert(calls.begin(), called(setter, parameters));
-    return in_chain(calls);
+    return separated(calls, std::string(1, break_point));
   }
 
   /// The builder rejects or corrects some likely mistakes that the loader accepts.

@@ -25,13 +25,15 @@ namespace tfpp::detail::cpp {
 /// template directive, stays in native syntax inside `expr`.
 class ExpressionTranslator {
  public:
-  explicit ExpressionTranslator(CodeScope& scope, InnerComments comments = InnerComments())
-      : scope_(&scope), comments_(std::move(comments)) {}
+  /// @param tree must outlive the translator
+  ExpressionTranslator(CodeScope& scope, const SyntaxTree& tree,
+                       InnerComments comments = InnerComments())
+      : scope_(&scope), tree_(&tree), comments_(std::move(comments)) {}
 
-  /// Returns the code for a whole expression, unless it is better left in native syntax.
-  [[nodiscard]] std::optional<std::string> whole(const SyntaxTree& tree) const {
+  /// Returns the code for the whole expression, unless it is better left in native syntax.
+  [[nodiscard]] std::optional<std::string> whole() const {
     const std::size_t mark = scope_->mark();
-    std::optional<Piece> piece = translate(tree, tree.root(), 0);
+    std::optional<Piece> piece = translate(tree_->root(), 0);
     if (!piece) return std::nullopt;
     if (piece->kind != Kind::constant) return std::move(piece->code);
     if (scope_->mark() == mark) return std::nullopt;
@@ -39,9 +41,8 @@ class ExpressionTranslator {
   }
 
   /// Returns a plain C++ value for a node that consists of literals.
-  [[nodiscard]] std::optional<std::string> constant(const SyntaxTree& tree,
-                                                    const SyntaxNode& node) const {
-    std::optional<Piece> piece = is_plain(tree, node, 0) ? translate(tree, node, 0) : std::nullopt;
+  [[nodiscard]] std::optional<std::string> constant(const SyntaxNode& node) const {
+    std::optional<Piece> piece = is_plain(node, 0) ? translate(node, 0) : std::nullopt;
     if (!piece) return std::nullopt;
     return std::move(piece->code);
   }
@@ -71,10 +72,10 @@ class ExpressionTranslator {
   /// Deeper expressions are easier to read in native syntax.
   static constexpr int deepest = 12;
 
-  [[nodiscard]] Piece child(const SyntaxTree& tree, const SyntaxNode& node, int depth) const {
-    if (std::optional<Piece> piece = translate(tree, node, depth + 1)) return std::move(*piece);
+  [[nodiscard]] Piece child(const SyntaxNode& node, int depth) const {
+    if (std::optional<Piece> piece = translate(node, depth + 1)) return std::move(*piece);
     text::ShortText source;
-    SyntaxPrinter(source, tree).print(node);
+    SyntaxPrinter(source, *tree_).print(node);
     for (CodeScope::Binding& each : scope_->bindings()) {
       each.is_in_text =
           each.is_in_text ||
@@ -82,9 +83,9 @@ class ExpressionTranslator {
     }
     return {called("expr", {literal(source.view())})};
   }
-  [[nodiscard]] Pieces children(const SyntaxTree& tree, const SyntaxNode& node, int depth) const {
+  [[nodiscard]] Pieces children(const SyntaxNode& node, int depth) const {
     Pieces out;
-    for (const SyntaxNode each : node) out.push_back(child(tree, each, depth).code);
+    for (const SyntaxNode each : node) out.push_back(child(each, depth).code);
     return out;
   }
 
@@ -95,33 +96,31 @@ class ExpressionTranslator {
     return comments_.attach(values, places, {node.begin_offset(), node.end_offset()});
   }
 
-  [[nodiscard]] Piece tuple(const SyntaxTree& tree, const SyntaxNode& node, int depth) const {
-    Pieces elements = children(tree, node, depth);
+  [[nodiscard]] Piece tuple(const SyntaxNode& node, int depth) const {
+    Pieces elements = children(node, depth);
     const std::string end = attach_comments(elements, node);
     return {bracketed("List{", elements, "}") + end, Kind::constant};
   }
 
-  [[nodiscard]] std::optional<Piece> translate(const SyntaxTree& tree, const SyntaxNode& node,
-                                               int depth) const {
+  [[nodiscard]] std::optional<Piece> translate(const SyntaxNode& node, int depth) const {
     const std::size_t mark = scope_->mark();
-    std::optional<Piece> piece = depth > deepest ? std::nullopt : by_kind(tree, node, depth);
+    std::optional<Piece> piece = depth > deepest ? std::nullopt : by_kind(node, depth);
     if (!piece) scope_->forget(mark);
     return piece;
   }
 
-  [[nodiscard]] bool is_plain(const SyntaxTree& tree, const SyntaxNode& node, int depth) const {
+  [[nodiscard]] bool is_plain(const SyntaxNode& node, int depth) const {
     if (node.kind() == SyntaxKind::tuple || node.kind() == SyntaxKind::object) {
       for (const SyntaxNode each : node)
-        if (depth >= deepest || !is_plain(tree, each, depth + 1)) return false;
+        if (depth >= deepest || !is_plain(each, depth + 1)) return false;
     }
     const std::size_t mark = scope_->mark();
-    const std::optional<Piece> piece = translate(tree, node, depth);
+    const std::optional<Piece> piece = translate(node, depth);
     scope_->forget(mark);
     return piece && piece->kind == Kind::constant;
   }
 
-  [[nodiscard]] std::optional<Piece> by_kind(const SyntaxTree& tree, const SyntaxNode& node,
-                                             int depth) const {
+  [[nodiscard]] std::optional<Piece> by_kind(const SyntaxNode& node, int depth) const {
     switch (node.kind()) {
       case SyntaxKind::null:
         return Piece{"nullptr", Kind::constant};
@@ -133,32 +132,31 @@ class ExpressionTranslator {
       case SyntaxKind::text:
         return Piece{literal(node.text()), Kind::constant};
       case SyntaxKind::tuple:
-        return tuple(tree, node, depth);
+        return tuple(node, depth);
       case SyntaxKind::object:
-        return object(tree, node, depth);
+        return object(node, depth);
       case SyntaxKind::conditional:
-        return Piece{called("cond", children(tree, node, depth))};
+        return Piece{called("cond", children(node, depth))};
       case SyntaxKind::reference:
-        return reference(tree, node, depth);
+        return reference(node, depth);
       case SyntaxKind::postfix:
-        return postfix(tree, node, depth);
+        return postfix(node, depth);
       case SyntaxKind::for_tuple:
       case SyntaxKind::for_object:
-        return loop(tree, node, depth);
+        return loop(node, depth);
       case SyntaxKind::call:
-        return call(tree, node, depth);
+        return call(node, depth);
       case SyntaxKind::unary:
       case SyntaxKind::binary:
-        return operation(tree, node, depth);
+        return operation(node, depth);
       case SyntaxKind::template_text:
-        return interpolation(tree, node, depth);
+        return interpolation(node, depth);
       default:
         return std::nullopt;
     }
   }
 
-  [[nodiscard]] std::optional<Piece> object(const SyntaxTree& tree, const SyntaxNode& node,
-                                            int depth) const {
+  [[nodiscard]] std::optional<Piece> object(const SyntaxNode& node, int depth) const {
     Pieces names;
     Pieces members;
     std::vector<TextSpan> places;
@@ -169,10 +167,10 @@ class ExpressionTranslator {
                                name.kind() == SyntaxKind::call ||
                                name.kind() == SyntaxKind::template_text;
       if (name.kind() != SyntaxKind::text && !is_computed) return std::nullopt;
-      const std::string key = child(tree, name, depth).as_expr();
+      const std::string key = child(name, depth).as_expr();
       if (!keys.insert(key).second) return std::nullopt;
       names.push_back(key);
-      members.push_back(child(tree, *++each, depth).code);
+      members.push_back(child(*++each, depth).code);
       places.push_back({name.begin_offset(), (*each).end_offset()});
     }
     const std::string end =
@@ -189,11 +187,10 @@ class ExpressionTranslator {
     return has_built_in_attribute(node.text(), name) ? joined({node.text(), "::", name}) : "";
   }
 
-  [[nodiscard]] std::optional<Piece> reference(const SyntaxTree& tree, const SyntaxNode& node,
-                                               int depth) const {
+  [[nodiscard]] std::optional<Piece> reference(const SyntaxNode& node, int depth) const {
     if (const CodeScope::Binding* bound = scope_->binding(node.text()))
-      return bound_name(tree, node, *bound, depth);
-    if (node.text() == "self") return with_steps(tree, "self", node.begin(), depth);
+      return bound_name(node, *bound, depth);
+    if (node.text() == "self") return with_steps("self", node.begin(), depth);
     const std::size_t address_end = read_address(node).end;
     std::string address(node.text());
     std::string_view name;
@@ -206,47 +203,44 @@ class ExpressionTranslator {
     if (step == node.end())
       return Piece{known.code, known.is_block ? Kind::block : Kind::expression};
     if (const Pieces getters = getters_of(known, step); !getters.empty())
-      return with_steps(tree, known.code, step, depth, getters);
+      return with_steps(known.code, step, depth, getters);
     // The splat of a block depends on its `for_each`, and an action has no attributes.
     const bool needs_ref =
         (*step).kind() == SyntaxKind::splat
             ? known.is_block && (known.schema || known.block.items().argument("for_each"))
             : known.is_block && (*step).kind() == SyntaxKind::attribute && node.text() == "action";
-    return with_steps(tree, needs_ref ? known.code + ".ref()" : known.code, step, depth);
+    return with_steps(needs_ref ? known.code + ".ref()" : known.code, step, depth);
   }
 
-  [[nodiscard]] std::optional<Piece> bound_name(const SyntaxTree& tree, const SyntaxNode& node,
+  [[nodiscard]] std::optional<Piece> bound_name(const SyntaxNode& node,
                                                 const CodeScope::Binding& bound, int depth) const {
     SyntaxNode::Iterator step = node.begin();
-    if (!bound.is_iterator) return with_steps(tree, scope_->use(bound), step, depth);
+    if (!bound.is_iterator) return with_steps(scope_->use(bound), step, depth);
     if (step == node.end() || (*step).kind() != SyntaxKind::attribute ||
         !grammar::has_word("key value", (*step).text()))
       return std::nullopt;
     const std::string code = joined({scope_->use(bound), ".", (*step).text()});
-    return with_steps(tree, code, ++step, depth);
+    return with_steps(code, ++step, depth);
   }
 
-  [[nodiscard]] std::optional<Piece> postfix(const SyntaxTree& tree, const SyntaxNode& node,
-                                             int depth) const {
+  [[nodiscard]] std::optional<Piece> postfix(const SyntaxNode& node, int depth) const {
     SyntaxNode::Iterator step = node.begin();
     const SyntaxNode base = *step;
     // The builder would drop the parentheses of `(a[*].b).c`.
     if (base.kind() == SyntaxKind::reference || base.kind() == SyntaxKind::postfix)
       return std::nullopt;
-    std::optional<Piece> piece = translate(tree, base, depth + 1);
+    std::optional<Piece> piece = translate(base, depth + 1);
     if (piece && (base.kind() == SyntaxKind::tuple || base.kind() == SyntaxKind::object))
       piece = Piece{called("to_expr", {piece->code})};
     if (!piece || piece->kind == Kind::constant) return std::nullopt;
     // Terraform can splat any value, but a typed result allows that only for lists and sets.
     bool has_splat = false;
     for (const SyntaxNode each : node) has_splat = has_splat || each.kind() == SyntaxKind::splat;
-    return with_steps(tree, has_splat ? called("Expr", {piece->code}) : piece->operand(), ++step,
-                      depth);
+    return with_steps(has_splat ? called("Expr", {piece->code}) : piece->operand(), ++step, depth);
   }
 
   /// The builder chooses the names of a loop's variables, so only a loop with those names fits.
-  [[nodiscard]] std::optional<Piece> loop(const SyntaxTree& tree, const SyntaxNode& node,
-                                          int depth) const {
+  [[nodiscard]] std::optional<Piece> loop(const SyntaxNode& node, int depth) const {
     std::vector<CodeScope::Binding>& open = scope_->bindings();
     const std::size_t first = open.size();
     Pieces names;
@@ -255,13 +249,13 @@ class ExpressionTranslator {
     if (names.back() != numbered("v", loops_ + 1) ||
         (names.size() == 2 && names.front() != numbered("k", loops_ + 1)))
       return std::nullopt;
-    Pieces arguments{child(tree, *part, depth).code};
+    Pieces arguments{child(*part, depth).code};
     for (const std::string& name : names) open.push_back({.name = name, .parameter = name});
     ++loops_;
     const auto returning = [&](bool is_entry) {
       const std::size_t mark = scope_->mark();
-      std::string result = child(tree, *++part, depth).as_expr();
-      if (is_entry) result = called("entry", {result, child(tree, *++part, depth).code});
+      std::string result = child(*++part, depth).as_expr();
+      if (is_entry) result = called("entry", {result, child(*++part, depth).code});
       Pieces parameters;
       for (std::size_t i = first; i < open.size(); ++i)
         parameters.push_back(scope_->is_used(i, mark) ? "Expr " + open[i].name : "Expr");
@@ -279,15 +273,14 @@ class ExpressionTranslator {
     return Piece{called(is_map ? "for_map" : "for_list", arguments)};
   }
 
-  [[nodiscard]] std::optional<Piece> with_steps(const SyntaxTree& tree, const std::string& code,
-                                                SyntaxNode::Iterator step, int depth,
-                                                const Pieces& getters = {}) const {
+  [[nodiscard]] std::optional<Piece> with_steps(const std::string& code, SyntaxNode::Iterator step,
+                                                int depth, const Pieces& getters = {}) const {
     Pieces parts{code};
     for (std::size_t i = 0; step != SyntaxNode::Iterator(); ++step, ++i) {
       const SyntaxNode own = *step;
       if (Access::has(own, dotted)) return std::nullopt;
       if (own.kind() == SyntaxKind::index) {
-        parts.back() += bracketed("[", {child(tree, *own.begin(), depth).code}, "]");
+        parts.back() += bracketed("[", {child(*own.begin(), depth).code}, "]");
       } else if (i < getters.size() && !getters[i].empty()) {
         parts.push_back(joined({".", getters[i], "()"}));
       } else {
@@ -300,12 +293,11 @@ class ExpressionTranslator {
     return Piece{chained(parts[0], Pieces(parts.begin() + 1, parts.end()))};
   }
 
-  [[nodiscard]] std::optional<Piece> call(const SyntaxTree& tree, const SyntaxNode& node,
-                                          int depth) const {
+  [[nodiscard]] std::optional<Piece> call(const SyntaxNode& node, int depth) const {
     const BuiltInFunction* function = find_function(node.text());
     // A type would be translated as a value, and an `Object` quotes a key such as `for`.
     if (function_traits(without_core(node.text())).takes_type) return std::nullopt;
-    Pieces arguments = children(tree, node, depth);
+    Pieces arguments = children(node, depth);
     // A call has no place for a comment after its last argument.
     if (node.expands()) {
       arguments.back() = called("expand", {arguments.back()});
@@ -323,11 +315,10 @@ class ExpressionTranslator {
     return Piece{called("call", arguments)};
   }
 
-  [[nodiscard]] std::optional<Piece> operation(const SyntaxTree& tree, const SyntaxNode& node,
-                                               int depth) const {
+  [[nodiscard]] std::optional<Piece> operation(const SyntaxNode& node, int depth) const {
     SyntaxNode::Iterator each = node.begin();
     const SyntaxNode first = *each;
-    Piece left = child(tree, first, depth);
+    Piece left = child(first, depth);
     if (node.op() == SyntaxOperator::negate && first.kind() == SyntaxKind::number &&
         left.code == first.text() && left.code != "0")
       return Piece{'-' + left.code, Kind::constant};
@@ -338,7 +329,7 @@ class ExpressionTranslator {
     // C++ rejects arithmetic on strings, which Terraform converts.
     if ((*++each).kind() == SyntaxKind::text && precedence(node.op()) != Precedence::equality)
       return std::nullopt;
-    const Piece second = child(tree, *each, depth);
+    const Piece second = child(*each, depth);
     if (left.kind == Kind::constant) {
       if (second.kind == Kind::constant) return std::nullopt;
       if (left.code != first.text() || first.kind() != SyntaxKind::number)
@@ -349,8 +340,7 @@ class ExpressionTranslator {
                  Kind::operation};
   }
 
-  [[nodiscard]] std::optional<Piece> interpolation(const SyntaxTree& tree, const SyntaxNode& node,
-                                                   int depth) const {
+  [[nodiscard]] std::optional<Piece> interpolation(const SyntaxNode& node, int depth) const {
     Pieces arguments(1);
     std::string format;
     for (const SyntaxNode part : node) {
@@ -361,7 +351,7 @@ class ExpressionTranslator {
       }
       // `tmpl` would merge a constant or another template into its text.
       if (part.kind() >= SyntaxKind::template_text) return std::nullopt;
-      Piece piece = child(tree, part, depth);
+      Piece piece = child(part, depth);
       if (piece.kind == Kind::constant) return std::nullopt;
       format += "{}";
       arguments.push_back(std::move(piece.code));
@@ -371,6 +361,7 @@ class ExpressionTranslator {
   }
 
   CodeScope* scope_;
+  const SyntaxTree* tree_;
   InnerComments comments_;
   /// The number of `for` expressions around the current node.
   mutable std::size_t loops_ = 0;

@@ -131,7 +131,7 @@ class CodeScope {
   [[nodiscard]] std::string parameter_for(std::string_view iterator) {
     const std::string name = snake_case(iterator);
     std::string out = hides_a_name(name) ? name + '_' : name;
-    for (int number = 2; has_parameter(out); ++number)
+    for (int number = 2; std::ranges::contains(bindings_, out, &Binding::parameter); ++number)
       out = joined({name, "_", std::to_string(number)});
     parameters_->insert(out);
     return out;
@@ -146,9 +146,6 @@ class CodeScope {
 
   [[nodiscard]] std::vector<std::size_t>::const_iterator after(std::size_t since) const {
     return uses_.begin() + static_cast<std::ptrdiff_t>(since);
-  }
-  [[nodiscard]] bool has_parameter(const std::string& name) const {
-    return std::ranges::find(bindings_, name, &Binding::parameter) != bindings_.end();
   }
 
   FindObject find_;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/text/lines.hpp>
 #include <tfpp/impl/language/hcl/text.hpp>
 #include <tfpp/impl/tools/convert/cpp_layout.hpp>
 #include <tfpp/impl/tools/convert/cpp_names.hpp>
@@ -142,10 +143,8 @@ inline std::string literal(std::string_view text) {
 /// Returns a literal for native syntax, where added indentation does no harm outside heredocs.
 inline std::string source_literal(std::string_view source) {
   std::size_t longest = 0;
-  for (std::size_t start = 0, end = 0; start < source.size(); start = end + 1) {
-    end = (std::min)(source.find('\n', start), source.size());
-    longest = (std::max)(longest, end - start);
-  }
+  for (const std::string_view line : text::lines_of(source))
+    longest = (std::max)(longest, text::without_newline(line).size());
   return has_line_break(source) && is_printable(source) && longest <= 72 && !source.contains("<<")
              ? group_of(raw_literal(source), open_text)
              : literal(source);

@@ -18,7 +18,9 @@ class TypeTranslator {
  public:
   /// @param constraint must outlive the translator
   TypeTranslator(const Type& constraint, CodeScope& scope)
-      : text_(constraint.text()), parsed_(parse_expression(text_)), defaults_(scope) {}
+      : text_(constraint.text()),
+        parsed_(parse_expression(text_)),
+        defaults_(scope, parsed_.tree()) {}
 
   [[nodiscard]] std::string code() const { return code_of(parsed_.tree().root(), 0); }
 
@@ -66,7 +68,7 @@ class TypeTranslator {
     SyntaxNode::Iterator argument = node.begin();
     Pieces arguments{code_of(*argument, depth)};
     if (++argument != node.end()) {
-      std::optional<std::string> value = defaults_.constant(parsed_.tree(), *argument);
+      std::optional<std::string> value = defaults_.constant(*argument);
       if (!value) return std::nullopt;
       arguments.push_back(std::move(*value));
     }

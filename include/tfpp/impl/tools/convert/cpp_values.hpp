@@ -108,7 +108,7 @@ class ValueTranslator {
         text, is_template_text ? Lexer::Start::template_text : Lexer::Start::expression);
     const std::size_t mark = scope_->mark();
     std::optional<std::string> code =
-        is_kept ? std::nullopt : ExpressionTranslator(*scope_, comments).whole(parsed.tree());
+        is_kept ? std::nullopt : ExpressionTranslator(*scope_, parsed.tree(), comments).whole();
     if (code && comments.are_in(keeps_spelling_ ? "" : *code)) return std::move(*code);
     scope_->forget(mark);
     // Of the functions that take source text, only `raw` keeps its comments.
@@ -159,7 +159,7 @@ class ValueTranslator {
     if (!parsed.ok() || parsed.tree().root().kind() != SyntaxKind::reference ||
         to_expr(parsed.tree(), /*is_template=*/false).view().text != text)
       return literal(text);
-    return ExpressionTranslator(*scope_).whole(parsed.tree()).value_or(literal(text));
+    return ExpressionTranslator(*scope_, parsed.tree()).whole().value_or(literal(text));
   }
 
   CodeScope* scope_;
