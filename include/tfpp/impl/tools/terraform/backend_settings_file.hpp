@@ -5,6 +5,7 @@
 // file has native syntax: in JSON, OpenTofu reads strings as templates and Terraform does not.
 
 #include <tfpp/error.hpp>
+#include <tfpp/grammar.hpp>
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
 
@@ -21,25 +22,12 @@ namespace tfpp::detail {
 /// Returns whether a backend's setting is a collection or an object. As in `-backend-config=k=v`,
 /// its value is then an expression. Any other value is a string, even if it looks like JSON.
 inline bool takes_expression(std::string_view setting) {
-  constexpr std::string_view settings[] = {"allowed_account_ids",
-                                           "assume_role",
-                                           "assume_role_policy_arns",
-                                           "assume_role_tags",
-                                           "assume_role_transitive_tag_keys",
-                                           "assume_role_with_web_identity",
-                                           "config_paths",
-                                           "endpoints",
-                                           "exec",
-                                           "forbidden_account_ids",
-                                           "headers",
-                                           "impersonate_service_account_delegates",
-                                           "labels",
-                                           "lock_tags",
-                                           "shared_config_files",
-                                           "shared_credentials_files",
-                                           "state_tags",
-                                           "workspaces"};
-  return std::ranges::find(settings, setting) != std::end(settings);
+  constexpr std::string_view settings =
+      "allowed_account_ids assume_role assume_role_policy_arns assume_role_tags "
+      "assume_role_transitive_tag_keys assume_role_with_web_identity config_paths endpoints exec "
+      "forbidden_account_ids headers impersonate_service_account_delegates labels lock_tags "
+      "shared_config_files shared_credentials_files state_tags workspaces";
+  return grammar::has_word(settings, setting);
 }
 
 /// Appends `value` as a string of the native syntax that holds no template.

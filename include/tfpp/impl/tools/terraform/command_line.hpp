@@ -18,12 +18,6 @@
 
 namespace tfpp::detail {
 
-inline void save_text(std::string_view content, const std::filesystem::path& file) {
-  ReplacementFile written(file.native());
-  written.write(content.data(), content.size());
-  written.commit();
-}
-
 /// Returns `path` as an argument. Prefixes `./` if the path looks like a flag.
 inline std::string path_operand(const std::filesystem::path& path) {
   return path.native().starts_with('-') ? joined({"./", path.native()}) : path.native();
@@ -36,7 +30,7 @@ inline void save_variables(const Object& variables, const std::filesystem::path&
   StringOutput out(256);
   JsonValueWriter(out, {.layout = Layout::compact})
       .write_value(node_of(variables), TextForm::literal);
-  save_text(out.take(), file);
+  replace_file(file.native(), out.take());
 }
 
 /// Builds the argument list of a Terraform command.
@@ -62,7 +56,7 @@ class CommandLine {
     std::vector<std::filesystem::path> files = options.backend_config_files;
     if (!options.backend_config.empty()) {
       files.push_back(directory / "backend_config.tfbackend");
-      save_text(backend_settings_text(options.backend_config), files.back());
+      replace_file(files.back().native(), backend_settings_text(options.backend_config));
     }
     for (const std::filesystem::path& file : files) {
       if (file.native().find('=') == std::string::npos) continue;

@@ -10,6 +10,7 @@
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/read_file.hpp>
+#include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/language/diagnostic/remedies.hpp>
 #include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/tools/terraform/program_run.hpp>
@@ -31,9 +32,8 @@ inline std::vector<EnvironmentVariable> inherited_settings(const RunOptions& opt
   std::vector<EnvironmentVariable> found;
   if (!options.inherit_environment) return found;
   for (auto& [name, value] : process_variables("TF_")) {
-    bool is_named = false;
-    for (const EnvironmentVariable& own : options.environment) is_named |= own.name == name;
-    if (!is_named) found.push_back({std::move(name), std::move(value)});
+    if (!std::ranges::contains(options.environment, name, &EnvironmentVariable::name))
+      found.push_back({std::move(name), std::move(value)});
   }
   return found;
 }
@@ -64,15 +64,17 @@ inline RunOptions for_scratch_directory(RunOptions options) {
   });
 }
 
+/// Returns the value that a command gets for an environment variable, or an empty string.
+inline std::string variable_in(const RunOptions& options, std::string_view name) {
+  const auto own = std::ranges::find_last(options.environment, name, &EnvironmentVariable::name);
+  if (!own.empty()) return own.front().value.value_or("");
+  return options.inherit_environment ? system::environment_variable(std::string(name).c_str()) : "";
+}
+
 /// Returns where Terraform keeps the providers, modules and backend settings of `directory`.
 inline std::filesystem::path data_directory(const std::filesystem::path& directory,
                                             const RunOptions& options) {
-  std::string name;
-  for (const auto& variables : {inherited_settings(options), options.environment}) {
-    for (const EnvironmentVariable& variable : variables) {
-      if (variable.name == "TF_DATA_DIR") name = variable.value.value_or("");
-    }
-  }
+  const std::string name = variable_in(options, "TF_DATA_DIR");
   return directory / (name.empty() ? ".terraform" : name);
 }
 
@@ -98,9 +100,6 @@ inline std::optional<std::string> first_effective_flag(std::string_view words) {
                                            "-json",         "-no-color",         "-verbose"};
   constexpr std::string_view with_value[] = {"-lock-timeout", "-lockfile", "-parallelism",
                                              "-plugin-dir"};
-  const auto has = [](const auto& names, std::string_view name) {
-    return std::find(std::begin(names), std::end(names), name) != std::end(names);
-  };
   bool is_value = false;
   while (!words.empty()) {
     std::string_view word = words.substr(0, words.find_first_of(" \t\r\n"));
@@ -108,9 +107,9 @@ inline std::optional<std::string> first_effective_flag(std::string_view words) {
     if (word.empty() || std::exchange(is_value, false)) continue;
     if (word.starts_with("--")) word.remove_prefix(1);
     const std::string_view name = word.substr(0, word.find('='));
-    if (has(with_value, name)) {
+    if (std::ranges::contains(with_value, name)) {
       is_value = name == word;
-    } else if (!has(switches, name) && word != "-input=false") {
+    } else if (!std::ranges::contains(switches, name) && word != "-input=false") {
       return name.starts_with('-') ? std::string(name) : "an argument";
     }
   }

@@ -41,16 +41,13 @@ class GivenSecrets {
 
  private:
   void hide_in(std::string& message) const {
-    const auto is_quoted_in = [&](const std::string& plain) {
-      for (const std::string& secret : texts_)
-        if (plain.contains(secret)) return true;
-      return false;
-    };
     for (const std::string& secret : texts_)
       for (std::size_t at = 0; (at = message.find(secret, at)) != std::string::npos;
            at += hidden_text.size())
         message.replace(at, secret.size(), hidden_text);
-    if (is_quoted_in(SecretFilter::unescaped(message))) message = hidden_text;
+    const std::string plain = SecretFilter::unescaped(message);
+    for (const std::string& secret : texts_)
+      if (plain.contains(secret)) message = hidden_text;
   }
 
   /// A secret comes before those that it starts with.

@@ -6,6 +6,7 @@
 #include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/tools/projects/paths.hpp>
 #include <tfpp/impl/tools/projects/states/apply_setup.hpp>
+#include <tfpp/impl/tools/terraform/environment.hpp>
 #include <tfpp/impl/tools/terraform/input_variables.hpp>
 
 #include <algorithm>
@@ -21,23 +22,14 @@
 
 namespace tfpp::detail {
 
-/// Returns the value that a command gets for an environment variable, or an empty string.
-inline std::string variable_in(const RunOptions& options, std::string_view name) {
-  const auto own = std::ranges::find_last(options.environment, name, &EnvironmentVariable::name);
-  if (!own.empty()) return own.front().value.value_or("");
-  // NOLINTNEXTLINE(concurrency-mt-unsafe)
-  const char* const inherited = std::getenv(std::string(name).c_str());
-  return options.inherit_environment && inherited != nullptr ? inherited : "";
-}
-
 /// Returns `options` without the inherited variables that would redirect every root.
 inline ProjectApplyOptions without_redirection(ProjectApplyOptions options) {
   const std::string workspace = variable_in(options.apply.run, "TF_WORKSPACE");
   for (RunOptions* run : {&options.init.run, &options.apply.run}) {
     for (const char* name :
          {"TF_WORKSPACE", "TF_DATA_DIR", "TF_CLI_ARGS", "TF_CLI_ARGS_init", "TF_CLI_ARGS_apply"}) {
-      if (std::ranges::none_of(run->environment,
-                               [&](const EnvironmentVariable& each) { return each.name == name; }))
+      if (!std::ranges::contains(run->environment, std::string_view(name),
+                                 &EnvironmentVariable::name))
         run->environment.push_back({name, std::nullopt});
     }
   }
@@ -57,11 +49,9 @@ inline ApplySetup apply_setup(const std::string& folder, const ProjectApplyOptio
   ApplySetup setup{folder.empty() ? "." : folder};
   for (const std::filesystem::path& file : options.init.backend_config_files)
     setup.backend_config.emplace_back("", file.native());
-  setup.backend_config.insert(setup.backend_config.end(), options.init.backend_config.begin(),
-                              options.init.backend_config.end());
+  setup.backend_config.append_range(options.init.backend_config);
   setup.arguments = options.init.run.arguments;
-  setup.arguments.insert(setup.arguments.end(), options.apply.run.arguments.begin(),
-                         options.apply.run.arguments.end());
+  setup.arguments.append_range(options.apply.run.arguments);
   if (options.init.reconfigure) setup.arguments.emplace_back("-reconfigure");
   setup.variable = [&options](std::string_view name) {
     std::string value = variable_in(options.apply.run, name);

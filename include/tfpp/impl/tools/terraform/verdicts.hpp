@@ -11,6 +11,7 @@
 #include <tfpp/impl/language/credentials/excerpt_screen.hpp>
 #include <tfpp/impl/tools/terraform/events.hpp>
 
+#include <algorithm>
 #include <string>
 #include <utility>
 
@@ -43,10 +44,9 @@ inline bool rejects_json(const EventLog& log) {
 
 /// Returns whether a plan was limited to some resources. OpenTofu's saved plan does not say so.
 inline bool is_targeted(const PlanOptions& options, const Diagnostics& diagnostics) {
-  for (const Diagnostic& each : diagnostics) {
-    if (each.summary == "Resource targeting is in effect") return true;
-  }
-  return !options.targets.empty() || !options.exclude.empty();
+  return std::ranges::contains(diagnostics, std::string_view("Resource targeting is in effect"),
+                               &Diagnostic::summary) ||
+         !options.targets.empty() || !options.exclude.empty();
 }
 
 /// Escapes control characters, and removes the excerpts of files that hold values. Terraform quotes
