@@ -10,15 +10,6 @@
 
 namespace tfpp::detail {
 
-/// Returns the blocks with instances that a top-level block is or contains.
-inline std::vector<BlockView> repeatable_in(const BlockView& block) {
-  const grammar::BlockType* const row = &block.row();
-  if (row == grammar::check_block) return block.static_blocks(grammar::scoped_data_block.name);
-  if (row == grammar::resource_block || row == grammar::data_block || row == grammar::module_block)
-    return {block};
-  return {};
-}
-
 /// Works out what a block that the plan leaves out may stand for, so that it stops only the guards
 /// that it could concern. Use it after the diagnostics of the plan are finished, because an error
 /// in an instance that may not exist does not stop Terraform.

@@ -33,6 +33,12 @@
 
 namespace tfpp::detail {
 
+inline Diagnostic mock_warning(std::string detail) {
+  Diagnostic warning = to_diagnostic({rules::invalid_mock, std::move(detail)});
+  warning.severity = Severity::warning;
+  return warning;
+}
+
 /// Finds the mocks for an object or a call, and reports those that are invalid or match nothing.
 class MockTable {
  public:
@@ -89,9 +95,9 @@ class MockTable {
                                                        : *rarest]
           .push_back(&entry);
     }
-    for (const TestSettings::Entry& passed : Access::settings(mocks).providers)
+    for (const TestSettings::Entry& passed : test_.providers)
       providers_[passed.name] = node_of(passed.value).text();
-    for (const TestSettings::Entry& one : Access::settings(mocks).configurations)
+    for (const TestSettings::Entry& one : test_.configurations)
       is_mocked_[one.name] = ValueReader(node_of(one.value), {}).as_bool();
   }
 
@@ -226,8 +232,8 @@ class MockTable {
         entry.note(entry.values.key(i),
                    misfit_of(entry.mock, entry.values.key(i), entry.values.elements()[i]));
     }
-    remember(subject.kind, subject.address);
-    if (!subject.type.empty()) remember(subject.kind, subject.type);
+    names_.emplace(subject.kind, subject.address);
+    if (!subject.type.empty()) names_.emplace(subject.kind, subject.type);
   }
 
   /// Notes a provider that the configuration names.
@@ -242,7 +248,7 @@ class MockTable {
       constexpr std::size_t longest = 256;
       const std::string_view rest = text.substr(at, longest);
       const std::string_view name = rest.substr(0, rest.find_first_of("( \t\r\n\""));
-      if (remember(Mock::Kind::function, name)) declare_function(name);
+      if (names_.emplace(Mock::Kind::function, name).second) declare_function(name);
     }
   }
 
@@ -495,13 +501,10 @@ class MockTable {
         continue;
       SimilarNames similar(name);
       for (const std::string& used : used_providers_) similar.consider(used);
-      Diagnostic warning =
-          to_diagnostic({rules::invalid_mock,
-                         joined({"The mock provider ", quoted_text(name),
-                                 " has no effect, because no module uses a provider of that name.",
-                                 similar.suggestion()})});
-      warning.severity = Severity::warning;
-      out.add(std::move(warning));
+      out.add(
+          mock_warning(joined({"The mock provider ", quoted_text(name),
+                               " has no effect, because no module uses a provider of that name.",
+                               similar.suggestion()})));
     }
   }
 
@@ -630,10 +633,6 @@ class MockTable {
       found.push_back(entry);
     }
     return found;
-  }
-
-  bool remember(Mock::Kind kind, std::string_view name) {
-    return names_.emplace(kind, name).second;
   }
 
   /// @param earlier the number of diagnostics before it; only the first few get a suggestion

@@ -21,9 +21,7 @@ inline const PlannedAttribute* find_attribute(const std::vector<PlannedAttribute
 }
 
 inline void sort_attributes(std::vector<PlannedAttribute>& attributes) {
-  std::ranges::stable_sort(attributes, [](const PlannedAttribute& a, const PlannedAttribute& b) {
-    return a.name < b.name;
-  });
+  std::ranges::stable_sort(attributes, {}, &PlannedAttribute::name);
 }
 
 /// Completes the attributes that an object has been given with what its schema says of the others.

@@ -86,7 +86,7 @@ class OfflineSession {
     }
     if (problems.has_errors()) return failed(problems);
     Plan result = planned(module, std::move(called), states);
-    if (has_gaps(result)) warn_of_gaps(result, check(module, check_options(schemas, true)));
+    warn_of_gaps(result, module, schemas);
     for (const Diagnostic& problem : problems)
       if (problem.violates(rules::undeclared_variable_value)) result.diagnostics.add(problem);
     return result;
@@ -110,7 +110,7 @@ class OfflineSession {
     });
     Plan result = planned(module, {}, {});
     source_of_ = nullptr;
-    if (has_gaps(result)) warn_of_gaps(result, check(module, check_options(schemas, true)));
+    warn_of_gaps(result, module, schemas);
     if (result.diagnostics.empty()) return result;
     const LoadedFile& file = root.files().front();
     const BuiltLines lines(document, file.document);
@@ -207,15 +207,14 @@ class OfflineSession {
     return options;
   }
 
-  static bool has_gaps(const Plan& plan) { return plan.ok && !plan.left_out.empty(); }
-
   /// The planner has not seen the values of the instances that it left out, but `check` knows their
   /// types. Terraform fails only if there are such instances.
-  static void warn_of_gaps(Plan& plan, const Diagnostics& checked) {
+  void warn_of_gaps(Plan& plan, const LoadedDirectory& module, const Schemas* schemas) const {
+    if (!plan.ok || plan.left_out.empty()) return;
     std::set<std::pair<std::string, std::size_t>> said;
     for (const Diagnostic& own : plan.diagnostics)
       said.emplace(own.range.file, own.range.start.offset);
-    for (Diagnostic problem : checked) {
+    for (Diagnostic problem : check(module, check_options(schemas, true))) {
       if (!problem.violates(rules::planned_value) ||
           said.contains({problem.range.file, problem.range.start.offset}))
         continue;

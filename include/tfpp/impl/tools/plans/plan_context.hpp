@@ -13,8 +13,18 @@
 #include <string_view>
 #include <unordered_map>
 #include <utility>
+#include <vector>
 
 namespace tfpp::detail {
+
+/// Returns the blocks with instances that a top-level block is or contains.
+inline std::vector<BlockView> repeatable_in(const BlockView& block) {
+  const grammar::BlockType* const row = &block.row();
+  if (row == grammar::check_block) return block.static_blocks(grammar::scoped_data_block.name);
+  if (row == grammar::resource_block || row == grammar::data_block || row == grammar::module_block)
+    return {block};
+  return {};
+}
 
 /// The state of the offline plan of one root module, which all parts of the planner share.
 class PlanContext : public RootFolders, public InstanceTree {

@@ -108,8 +108,9 @@ class PlanMocks {
   void describe(PlannedObject& object, const Site& site) {
     if (!may_be_mocked(site.block)) return;
     enter(*site.module);
-    object.is_made_up = table_.is_made_up(subject(site), plan_.findings.budget());
-    object.has_mock_provider = has_mock_provider(site);
+    const MockTable::Subject own = subject(site);
+    object.is_made_up = table_.is_made_up(own, plan_.findings.budget());
+    object.has_mock_provider = table_.has_mock_provider(own);
   }
 
   /// Returns whether a test overrides a module, so that Terraform does not evaluate its arguments.
@@ -188,10 +189,6 @@ class PlanMocks {
       calls_.emplace(calls_.begin(), at->call->block, &at->facts.module);
   }
 
-  [[nodiscard]] bool has_mock_provider(const Site& site) const {
-    return table_.has_mock_provider(subject(site));
-  }
-
   [[nodiscard]] bool may_be_mocked(const BlockView& block) const {
     return table_.has(kind_of(block)) || !plan_.inputs.test->configurations.empty();
   }
@@ -241,19 +238,13 @@ class PlanMocks {
     ModuleInstance place{facts, prefix};
     open_.insert(&module);
     for (const BlockView& block : facts.blocks) {
-      const grammar::BlockType* const row = &block.row();
-      if (row == grammar::resource_block || row == grammar::data_block ||
-          row == grammar::module_block)
-        declare(facts, place.site(block));
-      if (row == grammar::ephemeral_block && !module.is_for_opentofu() &&
-          has_mock_provider(place.site(block))) {
+      for (const BlockView& one : repeatable_in(block)) declare(facts, place.site(one));
+      if (block.row() == grammar::ephemeral_block && !module.is_for_opentofu() &&
+          table_.has_mock_provider(subject(place.site(block)))) {
         plan_.findings.warn("Ephemeral resource of a mock provider",
                             "terraform test may refuse it. Use the real provider.",
                             place.site(block), part_of(block));
       }
-      if (row != grammar::check_block) continue;
-      for (const BlockView& data : block.static_blocks(grammar::scoped_data_block.name))
-        declare(facts, place.site(data));
     }
     open_.erase(&module);
   }

@@ -183,33 +183,30 @@ class PlanObject {
     }
   }
 
+  /// Warns once for all instances of the block.
+  void warn_once(std::string_view summary, std::string_view detail) const {
+    if (plan_.findings.is_new(joined({summary, " ", block_.site().address()})))
+      plan_.findings.warn(summary, std::string(detail), block_.site(), part_of(block_.block));
+  }
+
   void warn_of_null_outputs(const PlannedBody::Attributes& given) const {
-    if (find_attribute(given, remote_state_outputs) != nullptr ||
-        !plan_.findings.is_new("null outputs " + block_.site().address()))
-      return;
-    plan_.findings.warn("Mocked state has no outputs",
-                        "terraform test leaves them null, so reading one fails. Give the "
-                        "override a value for outputs.",
-                        block_.site(), part_of(block_.block));
+    if (find_attribute(given, remote_state_outputs) != nullptr) return;
+    warn_once("Mocked state has no outputs",
+              "terraform test leaves them null, so reading one fails. Give the override a value "
+              "for outputs.");
   }
 
   void warn_of_waiting() const {
-    if (!plan_.findings.is_new("mock of a late read " + block_.site().address())) return;
-    plan_.findings.warn(
-        "Mock does not apply",
-        "Terraform reads this data source only during apply, so its values are unknown. "
-        "To plan a deployed root with the mock, set OfflineOptions::allow_deferral.",
-        block_.site(), part_of(block_.block));
+    warn_once("Mock does not apply",
+              "Terraform reads this data source only during apply, so its values are unknown. "
+              "To plan a deployed root with the mock, set OfflineOptions::allow_deferral.");
   }
 
   void warn_of_imports() const {
-    if (!PendingChanges::may_precede(plan_, block_) ||
-        !plan_.findings.is_new("read after import " + block_.site().address()))
-      return;
-    plan_.findings.warn("Data source depends on an import",
-                        "If the imported object needs a change, Terraform reads this only during "
-                        "apply, and the mocked values are unknown in the plan.",
-                        block_.site(), part_of(block_.block));
+    if (!PendingChanges::may_precede(plan_, block_)) return;
+    warn_once("Data source depends on an import",
+              "If the imported object needs a change, Terraform reads this only during apply, and "
+              "the mocked values are unknown in the plan.");
   }
 
   [[nodiscard]] unsigned reason_to_wait(const PlannedBody::Attributes& given) const {
@@ -392,15 +389,12 @@ class PlanObject {
 
   /// @pre The module cannot be read.
   [[nodiscard]] Traced outputs() const {
-    if (object_.mock.is_known() && plan_.findings.is_new("whole " + block_.site().address())) {
-      plan_.findings.warn(
-          "Mocked module is used as a whole",
-          "It cannot be read, so the plan takes the mocked outputs for all that it has, and may be "
-          "wrong or fail. Install the module, or refer to each output by its name.",
-          block_.site(), part_of(block_.block));
-    }
-    return object_.mock.is_known() ? Traced{object_.mock, {Causes::partial}}
-                                   : unmocked(site().address());
+    if (!object_.mock.is_known()) return unmocked(site().address());
+    warn_once(
+        "Mocked module is used as a whole",
+        "It cannot be read, so the plan takes the mocked outputs for all that it has, and may be "
+        "wrong or fail. Install the module, or refer to each output by its name.");
+    return {object_.mock, {Causes::partial}};
   }
 
   [[nodiscard]] Traced unmocked(const std::string& what) const {

@@ -4,6 +4,7 @@
 #include <tfpp/api/document/expr/value_view.hpp>
 #include <tfpp/api/evaluate/value.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 
@@ -45,10 +46,8 @@ struct PlannedJson {
   }
 
   static bool can_be_wholly_written(const EvaluatedValue& value) {
-    if (!value.is_wholly_known()) return false;
-    for (const EvaluatedValue& element : value.elements())
-      if (!can_be_wholly_written(element)) return false;
-    return can_be_written(value);
+    return value.is_wholly_known() && can_be_written(value) &&
+           std::ranges::all_of(value.elements(), can_be_wholly_written);
   }
 
   [[nodiscard]] bool is_left_out() const {

@@ -47,11 +47,10 @@ inline bool may_be_destroy_plan(const Plan& plan) {
 inline bool skips_outputs(const Plan& plan) {
   std::set<std::string_view> planned;
   for (const OutputChange& change : plan.outputs) planned.insert(change.name);
-  bool skips = false;
   for (const ObjectMember& output :
        if_literal(plan.json)["configuration"]["root_module"]["outputs"].members())
-    skips = skips || !planned.contains(output.name);
-  return skips;
+    if (!planned.contains(output.name)) return true;
+  return false;
 }
 
 /// Returns whether a resource of the root module has conditions, and was never expanded.

@@ -24,15 +24,14 @@ class TestComparison {
   TestComparison(const OfflineOptions& options, const PlanInputs& inputs,
                  const LoadedDirectory& module, const RemoteStates& states)
       : options_(options), inputs_(inputs), module_(module), states_(states) {
-    const TestSettings& test = Access::settings(options.mocks);
-    for (const TestSettings::Entry& one : test.variables) set_by_test_.insert(one.name);
-    for (const TestSettings::Entry& one : test.declarations) declared_by_test_.insert(one.name);
+    for (const TestSettings::Entry& one : test_.variables) set_by_test_.insert(one.name);
+    for (const TestSettings::Entry& one : test_.declarations) declared_by_test_.insert(one.name);
   }
 
   /// Adds a warning for each difference, or replaces a plan that the test would not fail.
   void complete(Plan& plan) const {
     if (!plan.ok) plan_without_types(plan);
-    if (plan.ok || Access::settings(options_.mocks).only_plans) plan_as_test(plan);
+    if (plan.ok || test_.only_plans) plan_as_test(plan);
     if (plan.ok) plan_without_computed(plan);
     warn_of_choices(plan);
     warn_of_tuples(plan);
@@ -162,7 +161,7 @@ class TestComparison {
       path = path.substr(0, path.find_last_not_of("/.") + 1);
       return path.substr(path.rfind('/') + 1);
     };
-    for (const TestSettings::Entry& choice : Access::settings(options_.mocks).choices) {
+    for (const TestSettings::Entry& choice : test_.choices) {
       const bool is_source = choice.name == "source";
       const std::string_view source = is_source ? node_of(choice.value).text() : "";
       if (is_source &&
@@ -172,25 +171,24 @@ class TestComparison {
                                      ", not this one. Pass its directory to plan_offline."})
                            : "The run has a target, but an offline plan has all objects.");
     }
-    const TestSettings& test = Access::settings(options_.mocks);
-    if (!test.folder.empty() &&
-        ModuleFolders::identity_of(test.folder) != ModuleFolders::identity_of(module_.path())) {
-      system::for_each_entry(test.folder, [&](std::string_view name) {
-        const std::string path = joined({test.folder, name});
+    if (!test_.folder.empty() &&
+        ModuleFolders::identity_of(test_.folder) != ModuleFolders::identity_of(module_.path())) {
+      system::for_each_entry(test_.folder, [&](std::string_view name) {
+        const std::string path = joined({test_.folder, name});
         if (FileName(name).is_automatic() && system::type_of(path) != system::FileType::other)
           warn_of_values(path, plan);
       });
     }
-    for (const TestSettings::Entry& value : test.variables) warn_of_variable(value, plan);
-    for (const TestSettings::Entry& passed : test.providers) warn_of_provider(passed, plan);
+    for (const TestSettings::Entry& value : test_.variables) warn_of_variable(value, plan);
+    for (const TestSettings::Entry& passed : test_.providers) warn_of_provider(passed, plan);
     for (const CheckResult& result : plan.checks) {
-      if (test.only_plans && result.status == "unknown" &&
+      if (test_.only_plans && result.status == "unknown" &&
           result.address.starts_with(joined({grammar::check_block.name, "."})))
         warn(plan, joined({"A run with command = plan fails if ", result.address,
                            " is known only after apply. Mock the values that it needs."}));
     }
-    if (!test.unread_sources.empty() && !test.has_mock_file)
-      warn(plan, joined({"The source of the mock provider ", test.unread_sources.front(),
+    if (!test_.unread_sources.empty() && !test_.has_mock_file)
+      warn(plan, joined({"The source of the mock provider ", test_.unread_sources.front(),
                          " is not read. Load its files, and pass them to Mocks::add."}));
   }
 
@@ -205,7 +203,7 @@ class TestComparison {
                                                                      const ValueReader&) {
       const ReferenceSteps steps(reference);
       if (!steps.starts_with(AddressKind::variable) || is_declared(steps[1]) ||
-          is_of_test(steps[1]))
+          set_by_test_.contains(steps[1]) || declared_by_test_.contains(steps[1]))
         return;
       warn(plan, joined({"The test's value of var.", value.name, " refers to var.", steps[1],
                          ", which neither the test nor the module has."}));
@@ -213,12 +211,10 @@ class TestComparison {
   }
 
   void warn_of_provider(const TestSettings::Entry& passed, Plan& plan) const {
-    const TestSettings& test = Access::settings(options_.mocks);
     const std::string_view name = node_of(passed.value).text();
     // A run may have been added without its file.
-    if ((!test.configurations.empty() || test.has_test_file) &&
-        std::ranges::find(test.configurations, name, &TestSettings::Entry::name) ==
-            test.configurations.end())
+    if ((!test_.configurations.empty() || test_.has_test_file) &&
+        !std::ranges::contains(test_.configurations, name, &TestSettings::Entry::name))
       warn(plan,
            joined({"The run passes the provider ", name, ", which the test does not define."}));
     if (type_of_provider(name) != type_of_provider(passed.name))
@@ -265,21 +261,16 @@ class TestComparison {
     }
   }
 
-  [[nodiscard]] bool is_of_test(std::string_view variable) const {
-    return set_by_test_.contains(variable) || declared_by_test_.contains(variable);
-  }
-
   [[nodiscard]] bool is_declared(std::string_view variable) const {
     return text::is_identifier(variable) && module_.partial().find(joined({"var.", variable}));
   }
 
   static void warn(Plan& plan, std::string_view detail) {
-    Diagnostic warning = to_diagnostic({rules::invalid_mock, text::printable(detail)});
-    warning.severity = Severity::warning;
-    plan.diagnostics.add(std::move(warning));
+    plan.diagnostics.add(mock_warning(text::printable(detail)));
   }
 
   const OfflineOptions& options_;
+  const TestSettings& test_ = Access::settings(options_.mocks);
   const PlanInputs& inputs_;
   const LoadedDirectory& module_;
   const RemoteStates& states_;

@@ -40,8 +40,8 @@ class ChangeIndex {
     return recall<ChangeIndex>(plan.memo, std::move(stamp), plan);
   }
 
-  explicit ChangeIndex(const Plan& plan) : size_(plan.changes.size()), sources_(plan) {
-    for (std::size_t i = 0; i < size_; ++i) {
+  explicit ChangeIndex(const Plan& plan) : sources_(plan) {
+    for (std::size_t i = 0; i < plan.changes.size(); ++i) {
       addresses_.emplace_back(plan.changes[i].address, plan.changes[i].previous_address);
       const std::optional<InstanceAddress> address = add_names(plan.changes[i].address);
       if (!address) unreadable_.push_back(i);
@@ -73,7 +73,7 @@ class ChangeIndex {
       if (found == by_step_.end()) return unreadable_;
       if (fewest == nullptr || found->second.size() < fewest->size()) fewest = &found->second;
     }
-    std::vector<std::size_t> out(fewest == nullptr ? size_ : 0);
+    std::vector<std::size_t> out(fewest == nullptr ? addresses_.size() : 0);
     std::ranges::iota(out, std::size_t{0});
     if (fewest != nullptr) std::ranges::merge(*fewest, unreadable_, std::back_inserter(out));
     return out;
@@ -104,7 +104,7 @@ class ChangeIndex {
  private:
   /// A program may edit the strings of a plan without notice, so this compares every address.
   [[nodiscard]] bool is_current(const Plan& plan) const {
-    for (std::size_t i = 0; i < size_; ++i) {
+    for (std::size_t i = 0; i < addresses_.size(); ++i) {
       if (plan.changes[i].address != addresses_[i].first ||
           plan.changes[i].previous_address != addresses_[i].second)
         return false;
@@ -137,7 +137,6 @@ class ChangeIndex {
     return address;
   }
 
-  std::size_t size_;
   std::vector<std::pair<std::string, std::string>> addresses_{};
   PlanSources sources_;
   std::map<std::string, std::vector<std::size_t>, std::less<>> by_step_{};

@@ -114,8 +114,8 @@ class DataSearch {
     const auto matters = [&](const ResourceChange& possible) {
       // An object may imply a provider configuration that nothing else uses.
       if (selects_providers())
-        return std::ranges::count(plan.providers, possible.provider, &ResourceChange::provider) ==
-                   0 &&
+        return !std::ranges::contains(plan.providers, possible.provider,
+                                      &ResourceChange::provider) &&
                possible.provider != built_in_provider;
       return possible.is_data &&
              Access::selects(selector_,

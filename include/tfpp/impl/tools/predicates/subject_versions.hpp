@@ -3,6 +3,7 @@
 
 #include <tfpp/api/features/testing/folder_subject.hpp>
 #include <tfpp/api/tools/plans/offline.hpp>
+#include <tfpp/impl/features/directories/file_selection.hpp>
 #include <tfpp/impl/features/testing/held_subject.hpp>
 #include <tfpp/impl/load/loss.hpp>
 #include <tfpp/impl/tools/moves/comparison.hpp>
@@ -26,8 +27,7 @@ inline std::optional<Target> loaded_target_of(const testing::Subject& before,
                                               const testing::Subject& after) {
   const auto of = []<class T>(const T& version) -> std::optional<Target> {
     if constexpr (std::same_as<T, LoadedDirectory>) {
-      if (version.files().empty()) return std::nullopt;
-      return DocumentAccess::source(version.files().front().document).target;
+      return loaded_target(version);
     } else if constexpr (std::same_as<T, Loaded>) {
       return DocumentAccess::source(version.partial()).target;
     } else {
