@@ -49,16 +49,13 @@ std::string Library::add_class(const Package& package, const std::string& stem,
   Code code;
   code.line(
       {"// The class ", block.name, " is at the end of this file, after its nested classes."});
-  std::string name;
-  std::string usage;
-  write_private(code, package, stem, [&](ClassWriter& writer) {
-    name = writer.write_block(block);
-    usage = writer.usage_of(name, block.name, block.kind.is_named);
-  });
+  WrittenClass written;
+  write_private(code, package, stem, [&] { written = write_class(code, stem, block); });
   code.line({"namespace ", package.scope, " {"});
   code.blank();
-  code.comment(usage.empty() ? documentation : joined({"Write ", usage, ".\n\n", documentation}));
-  code.line({"using ", block.name, " = generated::", stem, "::", name, "<>;"});
+  code.comment(written.usage.empty() ? documentation
+                                     : joined({"Write ", written.usage, ".\n\n", documentation}));
+  code.line({"using ", block.name, " = generated::", stem, "::", written.name, "<>;"});
   code.blank();
   code.line({"}  // namespace ", package.scope});
   add(package.header(stem), {common_header()}, code.text());

@@ -53,15 +53,14 @@ class Library {
   std::map<std::string, std::string> headers_{};
 };
 
-/// Writes the private namespace `stem` of a package, with the contents from `write(ClassWriter&)`.
+/// Writes the private namespace `stem` of a package, with the contents from `write()`.
 template <class F>
 void write_private(Code& code, const Package& package, const std::string& stem, const F& write) {
   const std::string scope = (package / "generated" / stem).scope;
   code.blank();
   code.line({"namespace ", scope, " {"});
   code.line({"namespace tf = ::tfpp::typed;"});
-  ClassWriter writer(code, stem);
-  write(writer);
+  write();
   code.blank();
   code.line({"}  // namespace ", scope});
   code.blank();

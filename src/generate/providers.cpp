@@ -26,25 +26,18 @@ struct KindRow {
   std::string_view package;
   std::string_view section;
   BlockKind block{};
-  bool has_attributes = false;
 };
 
 constexpr KindRow kind_rows[] = {
-    {SchemaKind::resource,
-     "",
-     "resources",
-     {"ObjectBlock", "Resource", &grammar::resource_block},
-     true},
+    {SchemaKind::resource, "", "resources", {"ObjectBlock", "Resource", &grammar::resource_block}},
     {SchemaKind::data_source,
      "data",
      "data-sources",
-     {"ObjectBlock", "Data", &grammar::data_block},
-     true},
+     {"ObjectBlock", "Data", &grammar::data_block}},
     {SchemaKind::ephemeral,
      "ephemeral",
      "ephemeral-resources",
-     {"ObjectBlock", "Ephemeral", &grammar::ephemeral_block},
-     true},
+     {"ObjectBlock", "Ephemeral", &grammar::ephemeral_block}},
     {SchemaKind::list,
      "list",
      "list-resources",
@@ -87,7 +80,7 @@ BlockClass class_of(const ProviderSchema& provider, const Entry& entry) {
     return {configuration_kind, entry.name, std::string(provider.name()), entry.item};
   const KindRow& row = kind_row(*entry.kind);
   BlockClass out{row.block, entry.name, std::string(entry.item.name()), entry.item};
-  if (row.has_attributes) out.outputs = entry.item;
+  if (row.block.base == "ObjectBlock") out.outputs = entry.item;
   // The types of google-beta imply the provider google, and a query never implies a provider.
   if (tfpp::detail::implied_local_name(out.type) != provider.name() ||
       entry.kind == SchemaKind::list)
@@ -232,10 +225,10 @@ NameSet add_entries(Library& library, const Selection& selection,
       library.add_class(entry.package, entry.stem, class_of(provider, entry), documentation);
       continue;
     }
-    write_private(functions, entry.package, entry.stem, [&](ClassWriter& writer) {
-      writer.write_function(entry.item,
-                            joined({"provider::", provider.name(), "::", entry.item.name()}),
-                            documentation);
+    write_private(functions, entry.package, entry.stem, [&] {
+      write_function(functions, entry.stem, entry.item,
+                     joined({"provider::", provider.name(), "::", entry.item.name()}),
+                     documentation);
     });
     functions.line({"namespace ", entry.package.scope, " { using generated::", entry.stem,
                     "::", entry.stem, "; }"});
