@@ -38,21 +38,6 @@ struct CommandLine {
   InitArguments init_arguments{};
   std::string explained = ".";
   std::string shell{};
-  CLI::App* init = nullptr;
-  CLI::App* check = nullptr;
-  CLI::App* explain = nullptr;
-  CLI::App* fmt = nullptr;
-  CLI::App* hcl = nullptr;
-  CLI::App* json = nullptr;
-  CLI::App* cpp = nullptr;
-  CLI::App* diff = nullptr;
-  CLI::App* graph = nullptr;
-  CLI::App* gen = nullptr;
-  CLI::App* schema_show = nullptr;
-  CLI::App* schema_diff = nullptr;
-  CLI::App* schema_pack = nullptr;
-  CLI::App* completion = nullptr;
-  CLI::App* manual = nullptr;
 
   CommandLine() {
     app.set_version_flag("--version", "tfpp " + std::string(tfpp::version), "Show the version");
@@ -63,8 +48,8 @@ struct CommandLine {
     app.get_formatter()->column_width(34);
     add_init();
     add_check();
-    explain = app.add_subcommand("explain",
-                                 "Add C++ lines to Terraform's -json output on standard input");
+    CLI::App* explain = app.add_subcommand(
+        "explain", "Add C++ lines to Terraform's -json output on standard input");
     explain
         ->add_option("path", explained, "Directory that Terraform ran in, with its source maps")
         // CLI11's own check does not read the name as UTF-8 on Windows.
@@ -79,19 +64,24 @@ struct CommandLine {
     add_graph();
     add_schema();
     add_gen();
-    completion = app.add_subcommand("completion", "Print a shell completion script");
+    CLI::App* completion = app.add_subcommand("completion", "Print a shell completion script");
     completion->add_option("shell", shell, "bash, zsh or fish")
         ->required()
         ->check(CLI::IsMember({"bash", "zsh", "fish"}));
-    manual = app.add_subcommand("man", "Print the manual page (view it with man -l -)");
+    app.add_subcommand("man", "Print the manual page (view it with man -l -)");
   }
 
  private:
+  /// Adds an option that takes one value each time that it is given.
+  static CLI::Option* add_repeatable(CLI::App& command, const char* name,
+                                     std::vector<std::string>& values, const char* description) {
+    return command.add_option(name, values, description)->allow_extra_args(false);
+  }
+
   static CLI::Option* add_schemas_option(CLI::App& command, std::vector<std::string>& paths) {
-    return command
-        .add_option("--schemas", paths,
-                    "Provider schemas: a JSON file, a packed file or a directory (repeatable)")
-        ->allow_extra_args(false);
+    return add_repeatable(
+        command, "--schemas", paths,
+        "Provider schemas: a JSON file, a packed file or a directory (repeatable)");
   }
 
   static void add_reading_target(CLI::App& command, std::string& target) {
@@ -100,22 +90,19 @@ struct CommandLine {
   }
 
   static void add_provider_options(CLI::App& command, SchemaSources& sources) {
-    command
-        .add_option("--provider", sources.providers,
-                    "Provider to install, or to select from the schemas: hashicorp/aws, optionally "
-                    "with = and a version constraint (repeatable)")
-        ->allow_extra_args(false);
+    add_repeatable(command, "--provider", sources.providers,
+                   "Provider to install, or to select from the schemas: hashicorp/aws, optionally "
+                   "with = and a version constraint (repeatable)");
     command.add_option("--program", sources.program,
                        "Program to run instead of terraform, such as tofu");
   }
 
   void add_init() {
-    init = app.add_subcommand("init", "Create a C++ project that generates a configuration");
+    CLI::App* init =
+        app.add_subcommand("init", "Create a C++ project that generates a configuration");
     init->add_option("path", init_arguments.directory, "Directory to create it in")->required();
-    init->add_option(
-            "--env", init_arguments.environments,
-            "Environment that gets a root and a state of its own, such as dev (repeatable)")
-        ->allow_extra_args(false);
+    add_repeatable(*init, "--env", init_arguments.environments,
+                   "Environment that gets a root and a state of its own, such as dev (repeatable)");
     CLI::Option* from = init->add_option(
         "--from", init_arguments.from,
         "Directory of existing Terraform code to convert, with all its roots and modules");
@@ -126,9 +113,8 @@ struct CommandLine {
                      "Directory or file to convert; the others stay hand-written (repeatable)")
         ->allow_extra_args(false)
         ->needs(from);
-    init->add_option("--except", init_arguments.except,
-                     "Directory or file to leave hand-written (repeatable)")
-        ->allow_extra_args(false)
+    add_repeatable(*init, "--except", init_arguments.except,
+                   "Directory or file to leave hand-written (repeatable)")
         ->needs(from);
     add_schemas_option(*init, init_arguments.sources.paths);
     add_provider_options(*init, init_arguments.sources);
@@ -139,7 +125,7 @@ struct CommandLine {
     CLI::App* schema = app.add_subcommand("schema", "Show, compare and pack provider schemas");
     schema->require_subcommand(1);
 
-    schema_show = schema->add_subcommand(
+    CLI::App* schema_show = schema->add_subcommand(
         "show", "Print a schema from --schemas or from those of the project");
     schema_show
         ->add_option("type", schema_show_arguments.address,
@@ -150,7 +136,7 @@ struct CommandLine {
     schema_show->add_option("--depth", schema_show_arguments.depth,
                             "Levels of nesting to print (default: 3)");
 
-    schema_diff =
+    CLI::App* schema_diff =
         schema->add_subcommand("diff", "List the changes between two versions of schemas");
     schema_diff->add_option("before", schema_diff_arguments.before, "File or directory")
         ->required();
@@ -161,17 +147,15 @@ struct CommandLine {
                           "List only changes that can break a configuration or a typed program");
     add_reading_target(*schema_diff, schema_diff_arguments.target);
 
-    schema_pack =
+    CLI::App* schema_pack =
         schema->add_subcommand("pack", "Save schemas in a form that opens without parsing");
     schema_pack->add_option("path", schema_pack_arguments.sources.paths,
                             "Files or directories; without these or --provider, runs Terraform in "
                             "the current directory");
     schema_pack->add_option("-o,--output", schema_pack_arguments.output,
                             "File to write (default: .tfpp-schemas)");
-    schema_pack
-        ->add_option("--provider-version", schema_pack_arguments.versions,
-                     "Record a version: hashicorp/aws=6.47.0 (repeatable)")
-        ->allow_extra_args(false);
+    add_repeatable(*schema_pack, "--provider-version", schema_pack_arguments.versions,
+                   "Record a version: hashicorp/aws=6.47.0 (repeatable)");
     add_provider_options(*schema_pack, schema_pack_arguments.sources);
     schema_pack->add_option("--roots", schema_pack_arguments.roots,
                             "Directory of roots whose lock files decide the versions to install "
@@ -194,13 +178,13 @@ struct CommandLine {
 
   void add_gen() {
     tfpp_generate::Options& options = generate_arguments.options;
-    gen = app.add_subcommand("gen", "Generate typed C++ classes for providers or a module");
+    CLI::App* gen =
+        app.add_subcommand("gen", "Generate typed C++ classes for providers or a module");
     add_generator_options(*gen);
     gen->add_option("--include", options.include,
                     "What to generate: aws_instance 'aws_s3_*' data.aws_ami (default: all)");
-    gen->add_option("--require", options.require,
-                    "Constraint for one of several providers: SOURCE=CONSTRAINT (repeatable)")
-        ->allow_extra_args(false);
+    add_repeatable(*gen, "--require", options.require,
+                   "Constraint for one of several providers: SOURCE=CONSTRAINT (repeatable)");
     gen->add_option("--exclude", options.exclude, "What to leave out");
     gen->add_flag("--list", generate_arguments.lists,
                   "List the classes and their headers; write nothing");
@@ -220,7 +204,8 @@ struct CommandLine {
   }
 
   void add_check() {
-    check = app.add_subcommand("check", "Find configuration errors without running Terraform");
+    CLI::App* check =
+        app.add_subcommand("check", "Find configuration errors without running Terraform");
     check->add_option("path", check_arguments.paths,
                       "Directories or files; a file is checked as part of its module");
     check->add_option("--target", check_arguments.target,
@@ -235,12 +220,9 @@ struct CommandLine {
                    "Ignore the module's .tfpp-schemas and the project's providers.tfpp-schemas")
         ->excludes(schemas);
     check->add_flag("--lint", check_arguments.lint, "Also warn about likely mistakes");
-    check->add_option("--disable", check_arguments.disabled, "Disable a rule (repeatable)")
-        ->allow_extra_args(false);
-    check
-        ->add_option("--error", check_arguments.errors,
-                     "Treat a rule's warnings as errors (repeatable)")
-        ->allow_extra_args(false);
+    add_repeatable(*check, "--disable", check_arguments.disabled, "Disable a rule (repeatable)");
+    add_repeatable(*check, "--error", check_arguments.errors,
+                   "Treat a rule's warnings as errors (repeatable)");
     check->add_flag("--rules", check_arguments.lists_rules,
                     "List all rules with their levels and summaries");
     check->add_flag("-r,--recursive", check_arguments.recursive,
@@ -248,7 +230,7 @@ struct CommandLine {
   }
 
   void add_fmt() {
-    fmt = app.add_subcommand("fmt", "Format files in place and list those that changed");
+    CLI::App* fmt = app.add_subcommand("fmt", "Format files in place and list those that changed");
     fmt->add_option("path", format_arguments.paths,
                     "Directories or files; - formats standard input to standard output");
     fmt->add_flag("--check", format_arguments.check,
@@ -275,16 +257,16 @@ struct CommandLine {
   void add_conversions() {
     constexpr const char* output =
         "File to write instead of standard output, or directory for a directory";
-    hcl = add_conversion("hcl", "Convert to native syntax", output);
+    CLI::App* hcl = add_conversion("hcl", "Convert to native syntax", output);
     hcl->add_option("--line-width", convert_arguments.line_width,
                     "Break expressions that pass this column; 0 breaks none (default: 100)");
     hcl->add_flag("--attributes-as-blocks", convert_arguments.attributes_as_blocks,
                   "Write a list such as a security group's ingress as blocks, for scanners");
-    json = add_conversion("json", "Convert to JSON syntax", output);
+    CLI::App* json = add_conversion("json", "Convert to JSON syntax", output);
     json->add_flag("--general", convert_arguments.general,
                    "Alternate arrays and objects at every level");
-    cpp = add_conversion("cpp", "Convert to a C++ program that generates the same files",
-                         "File to write instead of standard output");
+    CLI::App* cpp = add_conversion("cpp", "Convert to a C++ program that generates the same files",
+                                   "File to write instead of standard output");
     cpp->add_option("--classes", convert_arguments.classes,
                     "Use the typed classes that tfpp gen made with this --name; needs schemas");
     cpp->add_option("--namespace", convert_arguments.scope,
@@ -292,7 +274,7 @@ struct CommandLine {
   }
 
   void add_diff() {
-    diff = app.add_subcommand("diff", "Compare two configurations, ignoring formatting");
+    CLI::App* diff = app.add_subcommand("diff", "Compare two configurations, ignoring formatting");
     diff->add_option("before", diff_arguments.before, "File or directory")->required();
     diff->add_option("after", diff_arguments.after, "File or directory")->required();
     diff->add_flag("-r,--recursive", diff_arguments.recursive, "Also compare subdirectories");
@@ -307,7 +289,8 @@ struct CommandLine {
   }
 
   void add_graph() {
-    graph = app.add_subcommand("graph", "Print the reference graph in Graphviz DOT format");
+    CLI::App* graph =
+        app.add_subcommand("graph", "Print the reference graph in Graphviz DOT format");
     graph->footer(
         "An arrow leads from an object to one that it refers to, but not to itself\n"
         "where Terraform allows that. A block without labels appears only if it refers\n"
@@ -331,21 +314,22 @@ struct CommandLine {
 };
 
 Exit run(CommandLine& line) {
-  if (line.init->parsed()) return init(line.init_arguments);
-  if (line.check->parsed()) return check(line.check_arguments);
-  if (line.explain->parsed()) return explain(line.explained);
-  if (line.fmt->parsed()) return format(line.format_arguments);
-  if (line.hcl->parsed()) return convert(line.convert_arguments, tfpp::Syntax::native);
-  if (line.json->parsed()) return convert(line.convert_arguments, tfpp::Syntax::json);
-  if (line.cpp->parsed()) return convert_to_cpp(line.convert_arguments);
-  if (line.diff->parsed()) return diff(line.diff_arguments);
-  if (line.graph->parsed()) return graph(line.graph_arguments);
-  if (line.gen->parsed()) return generate(line.generate_arguments);
-  if (line.schema_show->parsed()) return show_schema(line.schema_show_arguments);
-  if (line.schema_diff->parsed()) return diff_schemas(line.schema_diff_arguments);
-  if (line.schema_pack->parsed()) return pack_schemas(line.schema_pack_arguments);
-  std::cout << (line.manual->parsed() ? manual_page(line.app)
-                                      : completion_script(line.app, line.shell));
+  if (line.app.got_subcommand("init")) return init(line.init_arguments);
+  if (line.app.got_subcommand("check")) return check(line.check_arguments);
+  if (line.app.got_subcommand("explain")) return explain(line.explained);
+  if (line.app.got_subcommand("fmt")) return format(line.format_arguments);
+  if (line.app.got_subcommand("hcl")) return convert(line.convert_arguments, tfpp::Syntax::native);
+  if (line.app.got_subcommand("json")) return convert(line.convert_arguments, tfpp::Syntax::json);
+  if (line.app.got_subcommand("cpp")) return convert_to_cpp(line.convert_arguments);
+  if (line.app.got_subcommand("diff")) return diff(line.diff_arguments);
+  if (line.app.got_subcommand("graph")) return graph(line.graph_arguments);
+  if (line.app.got_subcommand("gen")) return generate(line.generate_arguments);
+  const CLI::App& schema = *line.app.get_subcommand("schema");
+  if (schema.got_subcommand("show")) return show_schema(line.schema_show_arguments);
+  if (schema.got_subcommand("diff")) return diff_schemas(line.schema_diff_arguments);
+  if (schema.got_subcommand("pack")) return pack_schemas(line.schema_pack_arguments);
+  std::cout << (line.app.got_subcommand("man") ? manual_page(line.app)
+                                               : completion_script(line.app, line.shell));
   return Exit::clean;
 }
 
