@@ -42,7 +42,7 @@ Requests requests_of(const CheckArguments& arguments, const std::optional<tfpp::
         out.modules.push_back({path});
         continue;
       }
-      for (std::string& directory : module_directories(path)) trees.push_back(std::move(directory));
+      trees.append_range(module_directories(path));
       continue;
     }
     std::error_code error;
@@ -138,7 +138,7 @@ class CheckRun {
       paths.erase(diagnostic.range.file);
     for (const std::string& path : paths) {
       const tfpp::Diagnostics own = outside_of_module(path, options);
-      has_gaps_ = has_gaps_ || skips_file(own);
+      has_gaps_ = has_gaps_ || !ignored_files(own).empty();
       found.add(own);
     }
     add(found);
@@ -193,11 +193,10 @@ class CheckRun {
   /// Checks a module through a call that stands in for its root's.
   static tfpp::Diagnostics as_called(const TreeModule& module, tfpp::CheckOptions options) {
     options.directory = module.root;
-    // The manifest lists installed modules by the names of the real calls.
-    if (module.is_checked_by_root)
-      options.disabled.emplace_back(tfpp::rules::uninstalled_module.id);
-    // Only the real call has the arguments from which sources are computed.
     if (module.is_checked_by_root) {
+      // The manifest lists installed modules by the names of the real calls.
+      options.disabled.emplace_back(tfpp::rules::uninstalled_module.id);
+      // Only the real call has the arguments from which sources are computed.
       options.disabled.emplace_back(tfpp::rules::unchecked_module_call.id);
       options.disabled.emplace_back(tfpp::rules::unreadable_module.id);
     }
@@ -230,14 +229,8 @@ class CheckRun {
     return tfpp::detail::enabled(out, options);
   }
 
-  static bool skips_file(const tfpp::Diagnostics& diagnostics) {
-    return std::ranges::any_of(diagnostics, [](const tfpp::Diagnostic& one) {
-      return one.violates(tfpp::rules::ignored_file);
-    });
-  }
-
   void add_of_module(const tfpp::Diagnostics& diagnostics) {
-    has_gaps_ = has_gaps_ || !diagnostics.notes().empty() || skips_file(diagnostics);
+    has_gaps_ = has_gaps_ || !diagnostics.notes().empty() || !ignored_files(diagnostics).empty();
     add(diagnostics);
   }
 
@@ -268,10 +261,6 @@ class CheckRun {
   std::set<std::string> reported_{};
 };
 
-std::string plural(std::size_t count, std::string_view what) {
-  return std::to_string(count) + ' ' + std::string(what) + (count == 1 ? "" : "s");
-}
-
 void print_report(const CheckRun& checks, std::string_view format,
                   const std::string& standard_input) {
   const tfpp::Diagnostics& found = checks.found();
@@ -283,9 +272,9 @@ void print_report(const CheckRun& checks, std::string_view format,
     std::cout << github_commands(with_code_point_columns(found, standard_input));
   } else if (!found.empty() || !found.notes().empty()) {
     print(std::cout, found);
-    std::cout << plural(found.error_count(), "error") << ", "
-              << plural(found.warning_count(), "warning");
-    if (!found.notes().empty()) std::cout << ", " << plural(found.notes().size(), "note");
+    std::cout << counted(found.error_count(), "error") << ", "
+              << counted(found.warning_count(), "warning");
+    if (!found.notes().empty()) std::cout << ", " << counted(found.notes().size(), "note");
     std::cout << '\n';
   }
 }
@@ -326,7 +315,7 @@ Exit check(const CheckArguments& arguments) {
   CheckRun checks(arguments);
   const Requests requests = requests_of(arguments, checks.target());
   std::string standard_input;
-  if (std::ranges::find(arguments.paths, std::string_view("-")) != arguments.paths.end()) {
+  if (std::ranges::contains(arguments.paths, std::string_view("-"))) {
     standard_input = read_text("-");
     checks.check_text(standard_input);
   }

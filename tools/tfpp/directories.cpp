@@ -5,6 +5,7 @@
 #include "outcome.hpp"
 #include "terminal.hpp"
 #include <tfpp/impl/base/system.hpp>
+#include <tfpp/impl/base/text/ascii_case.hpp>
 
 #include <algorithm>
 #include <cerrno>
@@ -32,9 +33,7 @@ std::string_view reason_to_ignore(std::string_view name) {
     if (name.starts_with('.')) return "its name starts with a dot";
     return file.suffixes->is_opentofu ? "only OpenTofu reads it; pass --target opentofu" : "";
   }
-  std::string lower(name);
-  for (char& c : lower)
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+  const std::string lower = tfpp::detail::in_lowercase(name);
   if (FileName(lower).is_configuration()) return "the suffix must be in lower case";
   // Terraform's own files, such as .terraform.lock.hcl and terraform.tfstate, are no mistakes.
   if (name.starts_with('.') || lower.contains(".tfstate") || lower.contains(".tfplan")) return {};

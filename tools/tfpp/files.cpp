@@ -31,6 +31,15 @@ std::string read_standard_input(int& error) {
   return text;
 }
 
+void print_errors(const tfpp::Diagnostics& diagnostics, ErrorText errors) {
+  if (errors == ErrorText::whole) return print(std::cerr, diagnostics);
+  for (const tfpp::Diagnostic& one : diagnostics) {
+    if (one.severity == tfpp::Severity::error)
+      print_line(std::cerr, one.range.file + ':' + std::to_string(one.range.start.line) +
+                                ": error: " + std::string(one.summary));
+  }
+}
+
 }  // namespace
 
 std::string read_text(const std::string& path) {
@@ -76,19 +85,6 @@ tfpp::Loaded load_path(const std::string& path, const std::optional<tfpp::Target
   return tfpp::load(std::move(text), options);
 }
 
-namespace {
-
-void print_errors(const tfpp::Diagnostics& diagnostics, ErrorText errors) {
-  if (errors == ErrorText::whole) return print(std::cerr, diagnostics);
-  for (const tfpp::Diagnostic& one : diagnostics) {
-    if (one.severity == tfpp::Severity::error)
-      print_line(std::cerr, one.range.file + ':' + std::to_string(one.range.start.line) +
-                                ": error: " + std::string(one.summary));
-  }
-}
-
-}  // namespace
-
 tfpp::Document valid_file(const std::string& path, const std::optional<tfpp::Target>& target,
                           const tfpp::Schemas* schemas, ErrorText errors) {
   tfpp::Loaded loaded = load_path(path, target);
@@ -120,6 +116,10 @@ tfpp::Diagnostics ignored_files(const tfpp::Diagnostics& diagnostics) {
   for (const tfpp::Diagnostic& diagnostic : diagnostics)
     if (diagnostic.violates(tfpp::rules::ignored_file)) out.add(diagnostic);
   return out;
+}
+
+bool is_module_file(const std::string& path) {
+  return tfpp::detail::FileName(path).is_configuration() && path[path.rfind('/') + 1] != '.';
 }
 
 bool is_configuration_file(std::string_view name) noexcept {

@@ -54,6 +54,9 @@ enum class ErrorText : std::uint8_t { whole, only_summary };
 /// Returns the warnings about files that were left out.
 [[nodiscard]] tfpp::Diagnostics ignored_files(const tfpp::Diagnostics& diagnostics);
 
+/// Returns whether `path` names a configuration file that Terraform or OpenTofu reads.
+[[nodiscard]] bool is_module_file(const std::string& path);
+
 /// Returns true if `name` has an extension that tfpp reads.
 [[nodiscard]] bool is_configuration_file(std::string_view name) noexcept;
 

@@ -26,8 +26,7 @@ std::vector<std::string> files_of(const FormatArguments& arguments) {
       out.push_back(path);
       continue;
     }
-    for (std::string& file : configuration_files(path, arguments.recursive))
-      out.push_back(std::move(file));
+    out.append_range(configuration_files(path, arguments.recursive));
   }
   if (out.empty() && (arguments.check || arguments.diff)) {
     const std::string& first = arguments.paths.front();

@@ -97,18 +97,13 @@ class GraphDrawing {
   bool is_whole_;
 };
 
-/// Returns true if Terraform loads a file with this name as configuration.
-bool is_configuration(std::string_view name) {
-  return tfpp::detail::FileName(name).is_configuration() && !name.starts_with('.');
-}
-
 /// Returns true if the file's module has other files.
 bool has_siblings(const std::filesystem::path& file) {
   std::error_code error;
   const std::filesystem::path directory = file.parent_path().empty() ? "." : file.parent_path();
   for (const auto& entry : std::filesystem::directory_iterator(directory, error)) {
     if (entry.path().filename() != file.filename() &&
-        is_configuration(entry.path().filename().string()))
+        is_module_file(entry.path().filename().string()))
       return true;
   }
   return false;

@@ -39,6 +39,9 @@ using tfpp::detail::PathPattern;
 /// Collects the paths that the files of one module name.
 class PathSearch {
  public:
+  /// @param root The directory in which Terraform runs, if that is not the module's. Paths that do
+  /// not start with `path.module` are relative to it.
+  /// @param schemas They tell which arguments are secret.
   PathSearch(const tfpp::LoadedDirectory& module, const std::string& root,
              const tfpp::Schemas* schemas)
       : module_(module), root_(root.empty() ? module.path() : root), schemas_(schemas) {
@@ -84,10 +87,9 @@ class PathSearch {
         tfpp::grammar::has_word("local_file local_sensitive_file", at.block.label(0));
     const bool is_target =
         values_ && (name == "output_path" || (name == "filename" && is_local_file));
-    constexpr std::string_view path_names[] = {"chart",       "filename",    "script",
-                                               "scripts",     "source",      "source_dir",
-                                               "source_file", "source_path", "working_dir"};
-    const bool takes_path = is_target || std::ranges::count(path_names, name) != 0;
+    constexpr std::string_view path_names =
+        "chart filename script scripts source source_dir source_file source_path working_dir";
+    const bool takes_path = is_target || tfpp::grammar::has_word(path_names, name);
     const auto add_value = [&](const std::string& text) {
       if (is_source) return tfpp::detail::is_local_source(text) ? add(text, Use::call) : void();
       if (takes_path) add(text, is_target ? Use::write : Use::mention);
@@ -296,11 +298,6 @@ std::set<std::string> files_at(const std::filesystem::path& path, const std::str
   return files;
 }
 
-std::vector<NeededPath> needed_paths(const tfpp::LoadedDirectory& module, const std::string& root,
-                                     const tfpp::Schemas* schemas) {
-  return PathSearch(module, root, schemas).run();
-}
-
 std::vector<NeededPath> paths_in_use(const tfpp::LoadedDirectory& module, const std::string& root) {
   return PathSearch(module, root, nullptr).deployed().run();
 }
@@ -323,7 +320,7 @@ std::vector<NeededPath> TreePaths::of(const tfpp::LoadedDirectory& root) {
   std::vector<NeededPath> all;
   tfpp::detail::CallGraph().add_from(top, [&](const std::string& module) {
     tfpp::detail::CallGraph::Modules called;
-    for (NeededPath needed : module == top ? needed_paths(root, {}, schemas_)
+    for (NeededPath needed : module == top ? PathSearch(root, {}, schemas_).run()
                                            : of_called(paths.at(module), root.path())) {
       if (const std::string path = tfpp::PathText(needed.path);
           needed.is_module && needed.pattern.empty())

@@ -45,20 +45,9 @@ struct NeededPath {
 [[nodiscard]] std::set<std::string> files_at(const std::filesystem::path& path,
                                              const std::string& pattern);
 
-/// Returns the local modules that `module` calls and the files and folders that it names, each
-/// once. A module, or a file that a function reads, is listed even if it is missing, but as
-/// wholly computed if its path may be a secret. A path in any other text may be something that
-/// Terraform writes, so it is listed only if it exists. Absolute paths and states are not listed.
-/// Linear.
-/// @param root The directory in which Terraform runs, if that is not the module's. Paths that do
-/// not start with `path.module` are relative to it.
-/// @param schemas They tell which arguments are secret.
-[[nodiscard]] std::vector<NeededPath> needed_paths(const tfpp::LoadedDirectory& module,
-                                                   const std::string& root = {},
-                                                   const tfpp::Schemas* schemas = nullptr);
-
-/// Like `needed_paths`, for the files of a deployment. It also lists the paths that follow from the
-/// defaults of variables and from the automatic variable files, and says which paths are written.
+/// Like `TreePaths::of` without the modules below, for the files of a deployment. It also lists the
+/// paths that follow from the defaults of variables and from the automatic variable files, and says
+/// which paths are written.
 [[nodiscard]] std::vector<NeededPath> paths_in_use(const tfpp::LoadedDirectory& module,
                                                    const std::string& root);
 
@@ -70,7 +59,11 @@ class TreePaths {
 
   [[nodiscard]] const tfpp::Schemas* schemas() const noexcept { return schemas_; }
 
-  /// Returns the `needed_paths` of `root`, and of the local modules below it.
+  /// Returns the local modules that `root` calls and the files and folders that it names, each
+  /// once. A module, or a file that a function reads, is listed even if it is missing, but as
+  /// wholly computed if its path may be a secret. A path in any other text may be something that
+  /// Terraform writes, so it is listed only if it exists. Absolute paths and states are not listed.
+  /// Linear. Adds the same for the local modules below it.
   [[nodiscard]] std::vector<NeededPath> of(const tfpp::LoadedDirectory& root);
 
   /// Likewise, for the single file that was loaded from `path`.

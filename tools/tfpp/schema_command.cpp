@@ -103,10 +103,6 @@ void print_items(SchemaItem parent, std::size_t level, std::size_t depth) {
   }
 }
 
-tfpp::LoadedSchemas schemas_from_standard_input() {
-  return tfpp::parse_schemas(read_text("-"), "<stdin>");
-}
-
 /// Loads the module or file that `--used-by` names.
 tfpp::Document user_of_schemas(const SchemaDiffArguments& arguments) {
   const std::string& path = arguments.used_by;
@@ -124,7 +120,7 @@ tfpp::Schemas read_schemas(const std::vector<std::string>& paths) {
   tfpp::Schemas out;
   for (const std::string& path : paths) {
     const tfpp::LoadedSchemas loaded =
-        path == "-" ? schemas_from_standard_input() : tfpp::load_schemas(path);
+        path == "-" ? tfpp::parse_schemas(read_text("-"), "<stdin>") : tfpp::load_schemas(path);
     print(std::cerr, loaded.diagnostics());
     if (!loaded) throw CommandError("cannot load the schemas from " + path);
     out.add(loaded.partial());

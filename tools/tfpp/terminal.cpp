@@ -98,11 +98,11 @@ std::string failure_text(const std::exception& error) {
   return with_flags(error.what());
 }
 
-}  // namespace
-
 bool supports_color(const std::ostream& stream) {
   return tfpp::detail::system::environment_variable("NO_COLOR").empty() && is_terminal(stream);
 }
+
+}  // namespace
 
 void print(std::ostream& out, const tfpp::Diagnostics& diagnostics) {
   const std::string text = diagnostics.text();

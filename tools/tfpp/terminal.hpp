@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include "outcome.hpp"
 #include <tfpp/diagnostic.hpp>
 
 #include <cstddef>
@@ -12,8 +13,10 @@
 /// Human-readable output. All of it escapes control characters and invalid UTF-8.
 namespace tfpp_command {
 
-/// Returns true if the stream is a terminal and NO_COLOR is not set.
-[[nodiscard]] bool supports_color(const std::ostream& stream);
+/// Returns `1 error` or `2 errors`.
+[[nodiscard]] inline std::string counted(std::size_t count, std::string_view noun) {
+  return joined({std::to_string(count), " ", noun, count == 1 ? "" : "s"});
+}
 
 /// Prints diagnostics, in color where supported.
 void print(std::ostream& out, const tfpp::Diagnostics& diagnostics);

@@ -121,14 +121,6 @@ std::string fingerprint_of(const fs::path& path) {
   return hash.text();
 }
 
-std::string counted(std::size_t count, std::string_view noun) {
-  return joined({std::to_string(count), " ", noun, count == 1 ? "" : "s"});
-}
-
-std::string section(std::string_view title, const std::string& lines) {
-  return lines.empty() ? "" : joined({"\n", title, "\n\n", lines});
-}
-
 template <class Words>
 std::string each_on_a_line(const Words& words, std::string_view start, std::string_view end) {
   std::string out;

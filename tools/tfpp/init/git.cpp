@@ -67,8 +67,7 @@ Words answer_for_paths(const fs::path& folder, const Words& words, const Words& 
     command.emplace_back("--");
     for (std::size_t i = first; i < paths.size() && i < first + batch; ++i)
       command.push_back("./" + paths[i]);
-    for (std::string& part : answer_of_git(folder, command, separator))
-      parts.push_back(std::move(part));
+    parts.append_range(answer_of_git(folder, command, separator));
   }
   return parts;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <compare>
 #include <filesystem>
 #include <map>
 #include <set>
@@ -44,9 +45,7 @@ struct IgnoreRule {
   std::filesystem::path file{};
   std::string line{};
 
-  friend bool operator<(const IgnoreRule& a, const IgnoreRule& b) {
-    return a.file != b.file ? a.file < b.file : a.line < b.line;
-  }
+  friend auto operator<=>(const IgnoreRule&, const IgnoreRule&) = default;
 };
 
 /// Returns the rules that would keep some of the `paths` in `folder` out of a commit, each with

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "source_tree.hpp"
 
+#include "../files.hpp"
 #include "../outcome.hpp"
 #include "git.hpp"
 #include "secret_files.hpp"
@@ -154,10 +155,6 @@ bool SourceTree::contains(const std::filesystem::path& real) const { return is_w
 bool SourceTree::has_files_in(const std::string& folder) const {
   const auto first = files.lower_bound(folder + '/');
   return first != files.end() && first->starts_with(folder + '/');
-}
-
-bool is_module_file(const std::string& path) {
-  return tfpp::detail::FileName(path).is_configuration() && path[path.rfind('/') + 1] != '.';
 }
 
 void SourceTree::leave_out(const std::string& path, Omission reason) {

@@ -57,9 +57,6 @@ struct SourceTree {
 [[nodiscard]] bool is_within(const std::filesystem::path& path,
                              const std::filesystem::path& folder);
 
-/// Returns whether `path` names a configuration file that Terraform or OpenTofu reads.
-[[nodiscard]] bool is_module_file(const std::string& path);
-
 /// Lists the directory `top`, except for the `project` if that is inside. Neither may have links.
 /// @throws CommandError if it cannot be read, or if Git is needed and cannot say what it ignores.
 [[nodiscard]] SourceTree read_source_tree(const std::filesystem::path& top,

@@ -49,10 +49,6 @@ std::string rule_for(const std::string& path) {
   return out;
 }
 
-void add_commands(std::string& steps, std::string_view title, const std::string& commands) {
-  if (!commands.empty()) steps += joined({"\n", title, "\n\n", commands});
-}
-
 /// Works out the steps and the caveats of a copy. In place, states and ignored files stay where
 /// Terraform and Git expect them.
 class CopySteps {
@@ -83,11 +79,10 @@ class CopySteps {
               or_in_place, "."});
       }
     }
-    add_commands(
-        out_.last,
+    out_.last += section(
         "Then move the local states. Without them, Terraform would create everything again:",
         moves);
-    add_commands(out_.last, "Git tracks these states, so keep them in Git:", commits);
+    out_.last += section("Git tracks these states, so keep them in Git:", commits);
     for (const auto& [path, root] : converted_.needs.absolute_states)
       warn(
           {"The backend of ", root, " has the absolute path ", path,
@@ -104,8 +99,7 @@ class CopySteps {
     std::set<std::string> encrypted;
     std::set<std::string> secret;
     for (const std::string& path : converted_.needs.missed) copies += bring("cp -p", path);
-    add_commands(
-        out_.first,
+    out_.first += section(
         "Terraform reads these files, which stay out of Git. Copy them first, in each checkout:",
         copies);
     for (const auto& [path, reason] : tree_.left_out) {
@@ -318,11 +312,10 @@ void add_steps_for_git(const ConvertedTree& converted, const ProjectContents& co
     for (const std::string_view name : own) exceptions += joined({"!", name, "\\n"});
     exceptions += joined({"' >>", shell_word(file), "\n"});
   }
-  add_commands(
-      steps.first,
+  steps.first += section(
       "Git would ignore the manifest or the recorded moves. First make an exception for them:",
       exceptions);
-  add_commands(steps.last, "A rule of Git ignores these files. To commit them, run:", forced);
+  steps.last += section("A rule of Git ignores these files. To commit them, run:", forced);
 }
 
 }  // namespace tfpp_command

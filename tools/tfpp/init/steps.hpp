@@ -22,6 +22,11 @@ struct ConversionSteps {
   std::vector<std::string> caveats{};
 };
 
+/// Returns `lines` below a title, or nothing if there are none.
+[[nodiscard]] inline std::string section(std::string_view title, const std::string& lines) {
+  return lines.empty() ? "" : joined({"\n", title, "\n\n", lines});
+}
+
 /// Returns the steps that follow from the code base alone.
 [[nodiscard]] ConversionSteps steps_of(const ConvertedTree& converted,
                                        const TreeFindings& findings);

@@ -42,8 +42,6 @@ std::string text_or_nothing(const fs::path& file) {
   return tfpp::detail::read_file(tfpp::PathText(file), error);
 }
 
-bool has_text(std::string_view text, std::string_view part) { return text.contains(part); }
-
 /// Returns the configuration files that are in the tree, or that stay in place although they were
 /// left out.
 std::set<std::string> module_files_of(const SourceTree& tree) {
@@ -131,8 +129,7 @@ class TerragruntUnits {
     for (const std::string& path : has_units ? files : std::vector<std::string>()) {
       const std::string text = text_or_nothing(top / filesystem_path(path));
       for (const std::string_view line : tfpp::detail::text::lines_of(text))
-        if (has_text(line, "source") && has_text(line, "=") && has_text(line, "/"))
-          add_source(line);
+        if (line.contains("source") && line.contains("=") && line.contains("/")) add_source(line);
     }
   }
 
@@ -156,7 +153,7 @@ class TerragruntUnits {
     line = line.substr(0, std::min(line.find('?'), line.rfind('"')));
     while (line.ends_with('/') || line.ends_with("/.")) line.remove_suffix(1);
     const std::string_view name = line.substr(line.find_last_of("/\"") + 1);
-    has_computed_name_ = has_computed_name_ || has_text(name, "}");
+    has_computed_name_ = has_computed_name_ || name.contains("}");
     names_.emplace(name);
   }
 
@@ -325,7 +322,7 @@ std::string sign_of_opentofu(const SourceTree& tree, const TreeFolders& folders)
   const std::set<std::string> locks = lock_files_in(tree, folders);
   const auto is_for_opentofu = [](const std::string& file) {
     const std::string text = text_or_nothing(filesystem_path(file));
-    return has_text(text, "registry.opentofu.org/") && !has_text(text, "registry.terraform.io/");
+    return text.contains("registry.opentofu.org/") && !text.contains("registry.terraform.io/");
   };
   return !locks.empty() && std::ranges::all_of(locks, is_for_opentofu) ? *locks.begin() : "";
 }
