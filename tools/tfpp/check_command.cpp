@@ -22,8 +22,6 @@ namespace tfpp_command {
 
 namespace {
 
-namespace files = std::filesystem;
-
 /// The paths on the command line.
 struct Requests {
   std::vector<TreeModule> modules{};
@@ -46,14 +44,14 @@ Requests requests_of(const CheckArguments& arguments, const std::optional<tfpp::
       continue;
     }
     std::error_code error;
-    if (!files::exists(filesystem_path(path), error))
+    if (!fs::exists(filesystem_path(path), error))
       throw CommandError("no such file or directory: " + path);
     if (!is_configuration_file(tfpp::detail::in_lowercase(path))) {
       throw CommandError(path +
                          " is not a Terraform file: its name must end in .tf, .tf.json, "
                          ".tftest.hcl, .tfvars, ...");
     }
-    const files::path parent = filesystem_path(path).parent_path();
+    const fs::path parent = filesystem_path(path).parent_path();
     const std::string directory = parent.empty() ? "." : parent.string();
     out.named_files[directory].insert(
         path_below(directory, filesystem_path(path).filename().string()));
@@ -70,7 +68,7 @@ std::string other_provider_version(const std::string& root, const tfpp::Schemas&
     if (diagnostic.violates(tfpp::rules::schema_version))
       return diagnostic.range.file + " requires another version of a provider";
   const std::string lock = path_below(root, tfpp::detail::dependency_lock_file);
-  if (!files::is_regular_file(filesystem_path(lock))) return {};
+  if (!fs::is_regular_file(filesystem_path(lock))) return {};
   const auto major = [](std::string_view version) { return version.substr(0, version.find('.')); };
   for (const tfpp::ProviderSchema& provider : schemas.providers()) {
     const std::string source(provider.source());
@@ -78,7 +76,7 @@ std::string other_provider_version(const std::string& root, const tfpp::Schemas&
         locked_versions(lock, source.substr(source.rfind('/', source.rfind('/') - 1) + 1));
     if (locked.size() == 1 && !provider.version().empty() &&
         major(*locked.begin()) != major(provider.version()))
-      return tfpp::detail::joined({lock, " has another major version of ", provider.name()});
+      return joined({lock, " has another major version of ", provider.name()});
   }
   return {};
 }
@@ -162,7 +160,7 @@ class CheckRun {
     tfpp::CheckOptions options = options_;
     if (uses_kept_schemas_) schemas_ = kept_schemas(directory);
     if (uses_kept_schemas_ && schemas_ &&
-        !files::exists(filesystem_path(directory) / tfpp::packed_schemas_suffix)) {
+        !fs::exists(filesystem_path(directory) / tfpp::packed_schemas_suffix)) {
       // Nobody chose these schemas for the module, so it is not wrong if they do not fit.
       options.disabled.emplace_back(tfpp::rules::schema_version.id);
       if (!found_schemas_fit(root.empty() ? directory : root)) schemas_.reset();
@@ -176,9 +174,8 @@ class CheckRun {
     if (!is_new) return known->second;
     const std::string misfit = other_provider_version(root, *schemas_, options_.target);
     if (!misfit.empty()) {
-      print_line(std::cerr,
-                 tfpp::detail::joined({"note: ", root, " is checked without ", project_schemas_file,
-                                       ", because ", misfit, "; run `tfpp schema pack` there"}));
+      print_line(std::cerr, joined({"note: ", root, " is checked without ", project_schemas_file,
+                                    ", because ", misfit, "; run `tfpp schema pack` there"}));
     }
     return known->second = misfit.empty();
   }
@@ -200,9 +197,8 @@ class CheckRun {
       options.disabled.emplace_back(tfpp::rules::unchecked_module_call.id);
       options.disabled.emplace_back(tfpp::rules::unreadable_module.id);
     }
-    const std::string source =
-        "./" + tfpp::PathText(files::relative(filesystem_path(module.directory),
-                                              filesystem_path(module.root)));
+    const std::string source = "./" + tfpp::PathText(fs::relative(filesystem_path(module.directory),
+                                                                  filesystem_path(module.root)));
     tfpp::Document caller;
     // Without instances, the defaults of the variables are not taken for their values.
     caller.add(tfpp::Module("called").source(source).count(0));
@@ -240,9 +236,9 @@ class CheckRun {
     for (const tfpp::Diagnostic& each : diagnostics.with_notes()) {
       const auto [file, is_new] = identities_.try_emplace(each.range.file);
       if (is_new) file->second = identity_of(each.range.file);
-      std::string key = tfpp::detail::joined(
-          {file->second, "\n", std::to_string(each.range.start.offset), "\n",
-           tfpp::detail::word_of(each.severity), each.rule, "\n", each.detail});
+      std::string key =
+          joined({file->second, "\n", std::to_string(each.range.start.offset), "\n",
+                  tfpp::detail::word_of(each.severity), each.rule, "\n", each.detail});
       if (!reported_.contains(key)) found_.add(each);
       keys.insert(std::move(key));
     }

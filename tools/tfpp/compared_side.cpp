@@ -124,7 +124,7 @@ ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>&
       throw CommandError("cannot read " + file + ": it is not a regular file");
     const bool is_automatic = read.contains(file) || (!tfpp::detail::holds_values(name.kind) &&
                                                       name.kind != tfpp::FileKind::mock);
-    out.separate[tfpp::detail::joined({name.stem, name.suffixes->native})].push_back(
+    out.separate[joined({name.stem, name.suffixes->native})].push_back(
         {relative, file, is_automatic});
   }
   return out;

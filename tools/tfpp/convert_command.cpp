@@ -26,17 +26,15 @@ namespace tfpp_command {
 
 namespace {
 
-namespace files = std::filesystem;
-
 /// The files to convert, and the schemas that go with them.
 class ConversionInput {
  public:
   explicit ConversionInput(const ConvertArguments& arguments)
       : target_(parse_target(arguments.target)),
-        is_directory_(files::is_directory(filesystem_path(arguments.path))) {
-    const files::path directory =
-        is_directory_ ? filesystem_path(arguments.path)
-                      : files::absolute(filesystem_path(arguments.path)).parent_path();
+        is_directory_(fs::is_directory(filesystem_path(arguments.path))) {
+    const fs::path directory = is_directory_
+                                   ? filesystem_path(arguments.path)
+                                   : fs::absolute(filesystem_path(arguments.path)).parent_path();
     directory_ = is_directory_ ? arguments.path : folder_of_file(arguments.path);
     schemas_ = arguments.schemas.empty() ? kept_schemas(directory.string())
                                          : read_schemas(arguments.schemas);
@@ -90,26 +88,25 @@ class ConversionInput {
   [[nodiscard]] std::string common_directory() const {
     std::ptrdiff_t levels = 0;
     for (const NeededPath& needed : needed_) {
-      const files::path way = path_from(directory_, needed.path);
-      if (files::exists(needed.path))
+      const fs::path way = path_from(directory_, needed.path);
+      if (fs::exists(needed.path))
         levels = std::max(levels, std::count(way.begin(), way.end(), ".."));
     }
-    files::path common = filesystem_path(directory_);
+    fs::path common = filesystem_path(directory_);
     for (std::ptrdiff_t i = 0; i < levels; ++i) common = (common / "..").lexically_normal();
     return tfpp::PathText(common.has_filename() ? common : common.parent_path());
   }
 
  private:
   [[nodiscard]] bool is_in(const std::string& output, const NeededPath& needed) const {
-    const files::path there =
-        (files::absolute(filesystem_path(output)) / path_from(directory_, needed.path))
+    const fs::path there =
+        (fs::absolute(filesystem_path(output)) / path_from(directory_, needed.path))
             .lexically_normal();
-    if (identity_of(there.string()) == identity_of(files::absolute(needed.path).string()))
-      return true;
+    if (identity_of(there.string()) == identity_of(fs::absolute(needed.path).string())) return true;
     if (needed.is_unknown(directory_)) return false;
     // A module may have been converted, which renames its files.
     if (needed.is_module && needed.pattern.empty())
-      return files::is_directory(there) && !terraform_files(there.string(), false).empty();
+      return fs::is_directory(there) && !terraform_files(there.string(), false).empty();
     const std::set<std::string> present = files_at(there, needed.pattern);
     return !present.empty() &&
            std::ranges::includes(present, files_at(needed.path, needed.pattern));
@@ -122,7 +119,7 @@ class ConversionInput {
     for (const std::string& file : terraform_files(directory_, false))
       if (!read.contains(file) && !tfpp::detail::FileName(file).is_configuration())
         unread_.push_back(filesystem_path(file).filename().string());
-    if (const char* lock = ".terraform.lock.hcl"; files::exists(filesystem_path(directory_) / lock))
+    if (const char* lock = ".terraform.lock.hcl"; fs::exists(filesystem_path(directory_) / lock))
       unread_.emplace_back(lock);
   }
 
@@ -155,7 +152,7 @@ std::string converted(const tfpp::LoadedFile& file, const tfpp::WriteOptions& op
 /// Returns the permissions that a source lacks for its group and for others.
 unsigned withheld_by(const std::string& source) {
   std::error_code error;
-  const files::file_status status = files::status(filesystem_path(source), error);
+  const fs::file_status status = fs::status(filesystem_path(source), error);
   return source == "-" || error ? 0 : ~static_cast<unsigned>(status.permissions()) & 077U;
 }
 
@@ -169,7 +166,7 @@ void deliver(const std::string& text, const std::string& output, const Conversio
   for (const tfpp::LoadedFile& file : input.all()) {
     const std::string source = input.source_of(file);
     std::error_code ignored;
-    if (files::equivalent(filesystem_path(source), filesystem_path(output), ignored))
+    if (fs::equivalent(filesystem_path(source), filesystem_path(output), ignored))
       throw CommandError(output +
                          " is an input of this conversion; name another file with --output");
     withheld |= withheld_by(source);
@@ -207,13 +204,13 @@ Exit convert(const ConvertArguments& arguments, tfpp::Syntax syntax) {
         "cannot write a directory to standard output; name a directory with --output, or convert "
         "one file");
   std::error_code ignored;
-  if (arguments.output.empty() || files::equivalent(filesystem_path(arguments.path),
-                                                    filesystem_path(arguments.output), ignored))
+  if (arguments.output.empty() ||
+      fs::equivalent(filesystem_path(arguments.path), filesystem_path(arguments.output), ignored))
     throw CommandError(
         "name another directory with --output, because Terraform would read the files of both "
         "syntaxes");
   // Convert everything first, so that an error leaves no partial module.
-  std::map<files::path, std::pair<std::string, unsigned>> texts;
+  std::map<fs::path, std::pair<std::string, unsigned>> texts;
   for (const tfpp::LoadedFile& file : input.all()) {
     const tfpp::detail::FileName name(file.path);
     const std::string path = std::string(name.stem).append(name.suffixes->of(syntax));
@@ -225,13 +222,13 @@ Exit convert(const ConvertArguments& arguments, tfpp::Syntax syntax) {
   }
   std::string others;
   for (const auto& [path, file] : texts)
-    if (files::exists(path) && read_text(path.string()) != file.first)
+    if (fs::exists(path) && read_text(path.string()) != file.first)
       others += (others.empty() ? "" : ", ") + path.string();
   if (!others.empty())
     throw CommandError("nothing was written, because these files exist with other contents: " +
                        others + "; remove them, or name another directory with --output");
   for (const auto& [path, file] : texts) {
-    files::create_directories(path.parent_path());
+    fs::create_directories(path.parent_path());
     write_text(path.string(), file.first, file.second);
   }
   input.note_left_behind(arguments.output, remedy);

@@ -77,7 +77,6 @@ void note_lone_comments(const ComparedSide& side, const ComparedSide& other) {
 
 /// Returns what the report calls a path that starts at `folder`.
 std::string name_in(const std::string& folder, const std::string& path) {
-  using tfpp::detail::filesystem_path;
   std::string name =
       tfpp::PathText((filesystem_path(folder) / filesystem_path(path)).lexically_normal());
   if (name.size() > 1 && name.ends_with('/')) name.pop_back();
@@ -250,7 +249,7 @@ class TreeComparison {
       return;
     old_.rename(from, to, new_);
     report_.sort_under(to);
-    report_.add_line("~ directory", tfpp::detail::joined({to, " (renamed from ", from, ")"}));
+    report_.add_line("~ directory", joined({to, " (renamed from ", from, ")"}));
     add_module_of_trees(to);
   }
 

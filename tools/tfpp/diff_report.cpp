@@ -42,7 +42,7 @@ std::string address_lines(const tfpp::Difference& difference) {
 }
 
 std::string heading_of(const std::string& start, const std::string& name) {
-  return tfpp::detail::joined({start, " ", tfpp::detail::text::printable(name), "\n"});
+  return joined({start, " ", tfpp::detail::text::printable(name), "\n"});
 }
 
 }  // namespace

@@ -23,7 +23,7 @@ using tfpp::detail::FileName;
 using tfpp::detail::system::FileType;
 
 void warn_of_skipped(const std::string& path, std::string_view reason) {
-  print_line(std::cerr, tfpp::detail::joined({"tfpp: warning: skipped ", path, ": ", reason}));
+  print_line(std::cerr, joined({"tfpp: warning: skipped ", path, ": ", reason}));
 }
 
 /// Returns why a file is not read although its name suggests it, or nothing.
@@ -50,7 +50,7 @@ bool is_directory_path(const std::string& path) {
 }
 
 std::string path_below(const std::string& directory, std::string_view name) {
-  return tfpp::detail::joined({directory, directory.ends_with('/') ? "" : "/", name});
+  return joined({directory, directory.ends_with('/') ? "" : "/", name});
 }
 
 std::vector<std::string> terraform_files(const std::string& directory, bool recursive) {
@@ -71,8 +71,7 @@ std::vector<std::string> terraform_files(const std::string& directory, bool recu
     };
     if (tfpp::detail::system::for_each_entry(current, visit)) continue;
     const std::string reason = tfpp::detail::system::error_text(errno);
-    if (current == directory)
-      throw CommandError(tfpp::detail::joined({"cannot read ", directory, ": ", reason}));
+    if (current == directory) throw CommandError(joined({"cannot read ", directory, ": ", reason}));
     warn_of_skipped(current, reason);
   }
   std::ranges::sort(out);
@@ -122,8 +121,7 @@ std::string near_misses(const std::string& directory) {
   std::size_t count = 0;
   for (const auto& [name, reason] : reasons) {
     if (count++ == most) return out + " and " + std::to_string(reasons.size() - most) + " more";
-    out += tfpp::detail::joined(
-        {out.empty() ? "; Terraform ignores " : ", ", name, " (", reason, ")"});
+    out += joined({out.empty() ? "; Terraform ignores " : ", ", name, " (", reason, ")"});
   }
   return out;
 }

@@ -25,7 +25,7 @@ using system::FileType;
 using tfpp::detail::FileName;
 
 [[noreturn]] void fail_to_read(const std::string& path, int error) {
-  throw CommandError(tfpp::detail::joined({"cannot read ", path, ": ", system::error_text(error)}));
+  throw CommandError(joined({"cannot read ", path, ": ", system::error_text(error)}));
 }
 
 /// Returns whether the name of a file is that of a plan or a source map.
@@ -77,8 +77,8 @@ TreeChange lone_change(char sign, const std::string& name, const FileTree& other
 FileTree::FileTree(const std::string& top) {
   if (!is_directory_path(top)) {
     const bool exists = top == "-" || system::type_of(top) != FileType::missing;
-    throw CommandError(tfpp::detail::joined({"--recursive compares two directories, but ", top,
-                                             exists ? " is a file" : " does not exist"}));
+    throw CommandError(joined({"--recursive compares two directories, but ", top,
+                               exists ? " is a file" : " does not exist"}));
   }
   add_directory(top, "", /*is_hidden=*/false);
 }

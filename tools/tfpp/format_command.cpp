@@ -16,13 +16,11 @@ namespace tfpp_command {
 
 namespace {
 
-namespace files = std::filesystem;
-
 std::vector<std::string> files_of(const FormatArguments& arguments) {
   std::vector<std::string> out;
   for (const std::string& path : arguments.paths) {
     std::error_code error;
-    if (path == "-" || !files::is_directory(filesystem_path(path), error)) {
+    if (path == "-" || !fs::is_directory(filesystem_path(path), error)) {
       out.push_back(path);
       continue;
     }

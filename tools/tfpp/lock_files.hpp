@@ -21,7 +21,6 @@ namespace tfpp_command {
 /// is empty. The lock file of a root that was removed has no configuration next to it, and is
 /// skipped.
 inline std::set<std::string> lock_files_of(const std::string& roots) {
-  namespace fs = std::filesystem;
   const std::string name(tfpp::detail::dependency_lock_file);
   std::set<std::string> files;
   if (roots.empty() && fs::is_regular_file(name)) files.insert(name);
@@ -61,7 +60,7 @@ inline std::set<std::string> locked_versions(const std::string& file, const std:
 inline std::string locked_version(const std::string& file, const std::string& source) {
   const std::set<std::string> versions = locked_versions(file, source);
   if (versions.size() > 1 || versions.contains(""))
-    throw CommandError(tfpp::detail::joined(
+    throw CommandError(joined(
         {file, " has no single version of ", source, "; restore that file, or run init -upgrade"}));
   return versions.empty() ? "" : *versions.begin();
 }
@@ -71,7 +70,6 @@ inline std::string locked_version(const std::string& file, const std::string& so
 /// @throws CommandError if they have different such versions.
 inline std::string pinned(const tfpp_generate::WantedProvider& wanted,
                           const std::set<std::string>& files) {
-  using tfpp::detail::joined;
   std::string chosen = wanted.version;
   std::string chosen_by;
   for (const std::string& file : files) {

@@ -109,9 +109,8 @@ struct CommandLine {
     init->add_flag("--in-place", init_arguments.is_in_place,
                    "Generate the files where they are, and copy nothing")
         ->needs(from);
-    init->add_option("--only", init_arguments.only,
-                     "Directory or file to convert; the others stay hand-written (repeatable)")
-        ->allow_extra_args(false)
+    add_repeatable(*init, "--only", init_arguments.only,
+                   "Directory or file to convert; the others stay hand-written (repeatable)")
         ->needs(from);
     add_repeatable(*init, "--except", init_arguments.except,
                    "Directory or file to leave hand-written (repeatable)")

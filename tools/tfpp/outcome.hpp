@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/error.hpp>
 #include <tfpp/impl/base/filesystem_path.hpp>
 
+#include <filesystem>
 #include <stdexcept>
 
 namespace tfpp_command {
 
+namespace fs = std::filesystem;
 using tfpp::detail::filesystem_path;
+using tfpp::detail::joined;
 
 /// The process exit code.
 enum class Exit : int {

@@ -96,9 +96,8 @@ void print_items(SchemaItem parent, std::size_t level, std::size_t depth) {
                         (parent.is_required() || parent.is_optional() || parent.is_computed());
   for (const SchemaItem item : parent.items()) {
     print_line(std::cout,
-               tfpp::detail::joined({indentation, item.name(),
-                                     std::string(width + 2 - item.name().size(), ' '),
-                                     is_plain ? item.type().brief_text() : describe(item)}));
+               joined({indentation, item.name(), std::string(width + 2 - item.name().size(), ' '),
+                       is_plain ? item.type().brief_text() : describe(item)}));
     print_items(item, level + 1, depth);
   }
 }
@@ -229,9 +228,9 @@ Exit pack_schemas(const SchemaPackArguments& arguments) {
     schemas.save_packed(arguments.output);
   }
   for (const tfpp::ProviderSchema& provider : schemas.providers()) {
-    print_line(is_printed ? std::cerr : std::cout,
-               tfpp::detail::joined(
-                   {provider.source(), provider.version().empty() ? "" : " ", provider.version()}));
+    print_line(
+        is_printed ? std::cerr : std::cout,
+        joined({provider.source(), provider.version().empty() ? "" : " ", provider.version()}));
   }
   return Exit::clean;
 }

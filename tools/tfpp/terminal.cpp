@@ -41,7 +41,7 @@ std::string colored_headline(std::string_view line) {
       severities, {}, [&](const auto& severity) { return line.find(severity.first); });
   const std::size_t at = line.find(word);
   if (at == std::string_view::npos) return std::string(line);
-  return tfpp::detail::joined(
+  return joined(
       {bold, line.substr(0, at), color, word, plain, bold, line.substr(at + word.size()), plain});
 }
 
@@ -151,8 +151,8 @@ void Progress::next(std::string_view what) {
   ++done_;
   if (!shown_) return;
   const std::string whole =
-      tfpp::detail::joined({activity_, " ", std::to_string(done_), "/", std::to_string(count_), " ",
-                            tfpp::detail::text::printable(what)});
+      joined({activity_, " ", std::to_string(done_), "/", std::to_string(count_), " ",
+              tfpp::detail::text::printable(what)});
   // A line that wraps cannot be erased. No character has more columns than bytes.
   const std::string line = whole.substr(0, terminal_width() - 1);
   std::cerr << "\r\033[K" << line.substr(0, tfpp::detail::text::find_invalid_utf8(line))

@@ -25,7 +25,6 @@
 namespace tfpp_command {
 namespace {
 
-using tfpp::detail::joined;
 using Parts = decltype(TemplateValues::parts);
 
 /// A resource that its provider accepts with these arguments. No schema says which values it

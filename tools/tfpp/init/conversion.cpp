@@ -29,9 +29,7 @@
 namespace tfpp_command {
 namespace {
 
-namespace fs = std::filesystem;
 using tfpp::detail::folder_of;
-using tfpp::detail::joined;
 using tfpp::detail::manifest_file;
 using tfpp::detail::path_in;
 using tfpp::detail::shell_word;

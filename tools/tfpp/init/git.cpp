@@ -20,8 +20,6 @@
 namespace tfpp_command {
 namespace {
 
-namespace fs = std::filesystem;
-using tfpp::detail::joined;
 using Words = std::vector<std::string>;
 
 tfpp::CommandOutput git([[maybe_unused]] const fs::path& folder,
@@ -170,7 +168,7 @@ std::map<IgnoreRule, std::vector<std::string>> rules_that_hide(
     const std::size_t file = line.find(':');
     const std::size_t rule = line.find(':', file + 1) + 1;
     if (tab == std::string::npos || line[rule] == '!') continue;
-    out[{(top.empty() ? folder : top) / tfpp::detail::filesystem_path(line.substr(0, file)),
+    out[{(top.empty() ? folder : top) / filesystem_path(line.substr(0, file)),
          line.substr(rule, tab - rule)}]
         .push_back(line.substr(tab + 3));
   }

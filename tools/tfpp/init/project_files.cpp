@@ -10,7 +10,6 @@
 namespace tfpp_command {
 
 void write_project(const std::filesystem::path& folder, const ProjectContents& contents) {
-  namespace fs = std::filesystem;
   std::vector<fs::path> created;
   const auto prepare = [&](const std::string& name) {
     fs::path file = (weakly_canonical(absolute(folder)) / filesystem_path(name)).lexically_normal();
@@ -47,9 +46,8 @@ void write_project(const std::filesystem::path& folder, const ProjectContents& c
       if (copy_file(source, copy, error))
         permissions(copy, fs::perms::owner_write, fs::perm_options::add, error);
       if (error)
-        throw CommandError(
-            tfpp::detail::joined({"cannot write ", tfpp::PathText(copy), ", the copy of ",
-                                  tfpp::PathText(source), ": ", error.message()}));
+        throw CommandError(joined({"cannot write ", tfpp::PathText(copy), ", the copy of ",
+                                   tfpp::PathText(source), ": ", error.message()}));
     }
     if (!contents.manifest.empty()) write(contents.manifest_path, contents.manifest);
     if (contents.texts.contains(last)) write(last, contents.texts.at(last));

@@ -19,8 +19,6 @@
 namespace tfpp_command {
 namespace {
 
-namespace fs = std::filesystem;
-using tfpp::detail::joined;
 using tfpp::detail::path_in;
 using tfpp::detail::cpp::string_literal;
 

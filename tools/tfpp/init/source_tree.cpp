@@ -22,9 +22,6 @@
 namespace tfpp_command {
 namespace {
 
-namespace fs = std::filesystem;
-using tfpp::detail::joined;
-
 class TreeReader {
  public:
   TreeReader(SourceTree tree, fs::path project)

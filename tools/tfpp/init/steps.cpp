@@ -23,9 +23,7 @@
 namespace tfpp_command {
 namespace {
 
-namespace fs = std::filesystem;
 using tfpp::detail::folder_of;
-using tfpp::detail::joined;
 using tfpp::detail::path_in;
 using tfpp::detail::shell_word;
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include "../outcome.hpp"
 #include "converted_tree.hpp"
 #include "project_files.hpp"
 #include "tree_findings.hpp"

@@ -25,7 +25,6 @@
 namespace tfpp_command {
 namespace {
 
-using tfpp::detail::joined;
 using tfpp::detail::path_in;
 
 template <class Folder>

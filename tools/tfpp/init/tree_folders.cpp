@@ -29,10 +29,8 @@
 namespace tfpp_command {
 namespace {
 
-namespace fs = std::filesystem;
 using tfpp::detail::FileName;
 using tfpp::detail::folder_of;
-using tfpp::detail::joined;
 using tfpp::detail::path_in;
 
 constexpr tfpp::Target latest_opentofu{tfpp::Product::opentofu};

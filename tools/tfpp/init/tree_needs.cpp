@@ -19,9 +19,6 @@
 namespace tfpp_command {
 namespace {
 
-namespace fs = std::filesystem;
-using tfpp::detail::joined;
-
 class NeedTracer {
  public:
   NeedTracer(const SourceTree& tree, TreeFolders& folders) : tree_(tree), folders_(folders) {}

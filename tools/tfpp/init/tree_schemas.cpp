@@ -17,8 +17,6 @@
 namespace tfpp_command {
 namespace {
 
-using tfpp::detail::joined;
-
 /// Returns the version constraints of each provider that the folders declare or imply.
 std::map<std::string, std::set<std::string>> required_providers(const TreeFolders& folders) {
   using tfpp::detail::text_in;
