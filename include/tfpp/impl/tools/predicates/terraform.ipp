@@ -36,9 +36,6 @@ class TerraformTrial {
 
   [[nodiscard]] WorkingDirectory& directory() noexcept { return directory_; }
 
-  /// Returns whether `init` has failed only because it could not reach a source.
-  [[nodiscard]] bool has_failed_download() const noexcept { return has_failed_download_; }
-
   /// Overrides the document's backend, if it has one, with a local backend.
   void use_local_backend(const Document& document) {
     bool has_backend = false;
@@ -56,6 +53,8 @@ class TerraformTrial {
   template <class Execute>
   testing::TerraformVerdict verdict(const char* command, bool backend, const Execute& execute) {
     auto result = execute();
+    // Whether `init` has failed only because it could not reach a source.
+    bool has_failed_download = false;
     if (!result) {
       InitResult init =
           directory_.init({.backend = backend, .plugin_directories = installed_, .run = run_});
@@ -65,8 +64,8 @@ class TerraformTrial {
         result = execute();
       } else {
         result.diagnostics.add(init.diagnostics);
-        has_failed_download_ = init.diagnostics.has_errors() &&
-                               std::ranges::all_of(init.diagnostics, is_about_download);
+        has_failed_download = init.diagnostics.has_errors() &&
+                              std::ranges::all_of(init.diagnostics, is_about_download);
       }
     }
     std::string message = joined({"terraform ", command, result ? " succeeded" : " failed"});
@@ -77,7 +76,7 @@ class TerraformTrial {
             std::move(message),
             /*is_skipped=*/false,
             {},
-            has_failed_download_};
+            has_failed_download};
   }
 
  private:
@@ -125,7 +124,6 @@ class TerraformTrial {
 
   /// Where `init` has put the providers of the original, if it has run there.
   std::vector<std::filesystem::path> installed_{};
-  bool has_failed_download_ = false;
   RunOptions run_;
   WorkingDirectory directory_;
 };
@@ -200,8 +198,8 @@ TFPP_INLINE testing::TerraformVerdict validate_roots(const Project& project,
     const testing::TerraformVerdict own = trial.verdict(
         "validate", false, [&] { return trial.directory().validate({.run = options.run}); });
     has_passed = has_passed && own.passed();
-    if (!own.passed() && !trial.has_failed_download()) rejected_roots.push_back(root);
-    has_failed_download = has_failed_download || trial.has_failed_download();
+    if (!own.passed() && !own.has_failed_download()) rejected_roots.push_back(root);
+    has_failed_download = has_failed_download || own.has_failed_download();
     message += joined({message.empty() ? "" : "\n", root, ": ", own.message()});
   }
   return {has_passed, std::move(message),
