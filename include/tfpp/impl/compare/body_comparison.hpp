@@ -9,10 +9,27 @@
 #include <tfpp/impl/language/grammar/readings.hpp>
 
 #include <cstddef>
+#include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace tfpp::detail {
+
+/// Takes the next run of equal elements from each of two sorted ranges, and returns both. A run is
+/// empty if only the other range has such elements.
+/// @param compare returns a negative, zero or positive number for two elements
+/// @pre At least one range is not empty.
+template <class Range, class Compare>
+std::pair<Range, Range> take_next_runs(Range& a, Range& b, const Compare& compare) {
+  const auto take = [&](Range& rest) {
+    std::size_t size = 1;
+    while (size < rest.size() && compare(rest[0], rest[size]) == 0) ++size;
+    return std::exchange(rest, rest.subspan(size)).first(size);
+  };
+  const int order = a.empty() ? 1 : b.empty() ? -1 : compare(a[0], b[0]);
+  return {order <= 0 ? take(a) : Range(), order >= 0 ? take(b) : Range()};
+}
 
 /// Compares bodies and reports their differences to a listener, like `ValueComparison`.
 ///
@@ -34,12 +51,13 @@ class BodyComparison : public ValueComparison<Listener> {
     if (!all_same && !Listener::listens) return false;
     a.sort();
     b.sort();
-    Parts x{a.parts().begin(), a.parts().end()};
-    Parts y{b.parts().begin(), b.parts().end()};
+    Parts x = a.parts();
+    Parts y = b.parts();
+    const auto by_name = [](const BodyPart& m, const BodyPart& n) {
+      return m.name.compare(n.name);
+    };
     while ((!x.empty() || !y.empty()) && (all_same || Listener::listens)) {
-      const int order = x.empty() ? 1 : y.empty() ? -1 : x.first->name.compare(y.first->name);
-      const Parts before = order <= 0 ? take(x) : Parts{};
-      const Parts after = order >= 0 ? take(y) : Parts{};
+      const auto [before, after] = take_next_runs(x, y, by_name);
       all_same = named(before, after, row) && all_same;
     }
     return all_same;
@@ -63,47 +81,33 @@ class BodyComparison : public ValueComparison<Listener> {
 
  private:
   using Kind = BodyPart::Kind;
+  using Parts = std::span<const BodyPart>;
 
-  /// A range of parts.
-  struct Parts {
-    const BodyPart* first = nullptr;
-    const BodyPart* last = nullptr;
-    [[nodiscard]] const BodyPart* begin() const noexcept { return first; }
-    [[nodiscard]] const BodyPart* end() const noexcept { return last; }
-    [[nodiscard]] bool empty() const noexcept { return first == last; }
-    [[nodiscard]] bool is_value() const noexcept {
-      return last - first == 1 && first->kind == Kind::value;
-    }
-    [[nodiscard]] bool are_values() const noexcept {
-      for (const BodyPart& part : *this) {
-        if (part.kind != Kind::value) return false;
-      }
-      return true;
-    }
-  };
+  static bool is_value(const Parts& parts) noexcept {
+    return parts.size() == 1 && parts[0].kind == Kind::value;
+  }
 
-  /// Removes and returns the leading parts that share a name.
-  static Parts take(Parts& parts) noexcept {
-    const BodyPart* first = parts.first;
-    while (!parts.empty() && parts.first->name == first->name) ++parts.first;
-    return {first, parts.first};
+  static bool are_values(const Parts& parts) noexcept {
+    for (const BodyPart& part : parts) {
+      if (part.kind != Kind::value) return false;
+    }
+    return true;
   }
 
   // Comparing the parts that share a name.
 
   bool named(const Parts& a, const Parts& b, const grammar::BlockType& row) {
-    const std::string_view name = (a.empty() ? b : a).first->name;
+    const std::string_view name = (a.empty() ? b : a).front().name;
     if (is_written_form_of(a, b) || is_written_form_of(b, a)) {
-      BodyPart value = *(a.is_value() ? a : b).first;
+      BodyPart value = (is_value(a) ? a : b).front();
       value.is_data = false;
-      const Parts open{&value, &value + 1};
-      return a.is_value() ? named(open, b, row) : named(a, open, row);
+      const Parts open{&value, 1};
+      return is_value(a) ? named(open, b, row) : named(a, open, row);
     }
     const grammar::NestedBlock* listed = grammar::find_nested_block(row, name);
-    if (listed == nullptr && a.is_value() && b.is_value())
-      return arguments(*a.first, *b.first, row);
-    if (listed != nullptr ||
-        (allows_unlisted_blocks(row) && (!a.are_values() || !b.are_values()))) {
+    if (listed == nullptr && is_value(a) && is_value(b))
+      return arguments(a.front(), b.front(), row);
+    if (listed != nullptr || (allows_unlisted_blocks(row) && (!are_values(a) || !are_values(b)))) {
       const grammar::BlockType* nested =
           listed != nullptr ? listed->type : &unlisted_row(row, name);
       const std::size_t labels = labels_of(a, b, *nested);
@@ -120,7 +124,7 @@ class BodyComparison : public ValueComparison<Listener> {
     if constexpr (Listener::listens) {
       if (is_argument_for(a, b, row) || is_argument_for(b, a, row)) {
         const std::size_t mark = this->listener().enter(name);
-        this->listener().changed_spelling(/*was_argument=*/a.is_value());
+        this->listener().changed_spelling(/*was_argument=*/is_value(a));
         this->listener().leave(mark);
         return false;
       }
@@ -130,28 +134,27 @@ class BodyComparison : public ValueComparison<Listener> {
 
   /// Returns whether native syntax has `argument` where a program has given a backend `block`.
   static bool is_written_form_of(const Parts& argument, const Parts& block) noexcept {
-    return argument.is_value() && argument.first->is_data && !block.empty() &&
-           block.first->is_written_as_argument;
+    return is_value(argument) && argument.front().is_data && !block.empty() &&
+           block.front().is_written_as_argument;
   }
 
   /// Returns whether `argument` differs from `blocks` only in being an argument.
   [[nodiscard]] bool is_argument_for(const Parts& argument, const Parts& blocks,
                                      const grammar::BlockType& row) const {
-    if (!argument.is_value() || !argument.first->is_data || blocks.are_values()) return false;
-    BodyPart value = *argument.first;
+    if (!is_value(argument) || !argument.front().is_data || are_values(blocks)) return false;
+    BodyPart value = argument.front();
     value.is_data = false;
     NoListener silent;
-    return BodyComparison<NoListener>(with_comments_, silent)
-        .named({&value, &value + 1}, {blocks.first, blocks.last}, row);
+    return BodyComparison<NoListener>(with_comments_, silent).named({&value, 1}, blocks, row);
   }
 
   /// Reports the parts of a name that appears on only one side.
   bool one_sided(const Parts& parts, bool is_removed) {
     if constexpr (Listener::listens) {
-      const bool lone = parts.last - parts.first == 1;
-      for (const BodyPart& part : parts) {
+      for (std::size_t i = 0; i < parts.size(); ++i) {
+        const BodyPart& part = parts[i];
         const std::size_t mark =
-            enter_element(part.name, part.generates(), lone ? npos : index_of(part, parts));
+            enter_element(part.name, part.generates(), parts.size() == 1 ? npos : i);
         Fragment fragment{.kind = Fragment::Kind::value, .reading = part.reading, .at = part.at};
         if (part.kind == Kind::block || part.kind == Kind::generator) {
           fragment.kind = Fragment::Kind::block;
@@ -165,9 +168,6 @@ class BodyComparison : public ValueComparison<Listener> {
       }
     }
     return false;
-  }
-  static std::size_t index_of(const BodyPart& part, const Parts& parts) noexcept {
-    return static_cast<std::size_t>(&part - parts.first);
   }
 
   bool arguments(const BodyPart& a, const BodyPart& b, const grammar::BlockType& row) {
@@ -187,21 +187,20 @@ class BodyComparison : public ValueComparison<Listener> {
     std::string y;
     if (append_versions(x, a) && append_versions(y, b) && x == y) return true;
     return this->sequences(
-        static_cast<std::size_t>(a.last - a.first), static_cast<std::size_t>(b.last - b.first),
+        a.size(), b.size(),
         [&](std::size_t i, std::size_t j) {
           NoListener silent;
-          return BodyComparison<NoListener>(with_comments_, silent)
-              .one_by_one(a.first[i], b.first[j], row);
+          return BodyComparison<NoListener>(with_comments_, silent).one_by_one(a[i], b[j], row);
         },
-        [&](std::size_t i, std::size_t j) { return one_by_one(a.first[i], b.first[j], row); },
-        [&](std::size_t i) { one_sided({b.first + i, b.first + i + 1}, false); },
-        [&](std::size_t i) { one_sided({a.first + i, a.first + i + 1}, true); });
+        [&](std::size_t i, std::size_t j) { return one_by_one(a[i], b[j], row); },
+        [&](std::size_t i) { one_sided(b.subspan(i, 1), false); },
+        [&](std::size_t i) { one_sided(a.subspan(i, 1), true); });
   }
   bool one_by_one(const BodyPart& a, const BodyPart& b, const grammar::BlockType& row) {
     if (a.kind == Kind::value && b.kind == Kind::value) return arguments(a, b, row);
     const grammar::BlockType& nested = row_of(a.kind == Kind::value ? b : a);
-    const Parts before{&a, &a + 1};
-    const Parts after{&b, &b + 1};
+    const Parts before{&a, 1};
+    const Parts after{&b, 1};
     const std::size_t labels = labels_of(before, after, nested);
     BodyElements x(nested, labels);
     BodyElements y(nested, labels);
@@ -255,34 +254,17 @@ class BodyComparison : public ValueComparison<Listener> {
   }
 
   /// The elements that share their labels, or all elements of an ordered block type.
-  struct Run {
-    const BodyElement* first = nullptr;
-    const BodyElement* last = nullptr;
-    [[nodiscard]] bool empty() const noexcept { return first == last; }
-    [[nodiscard]] std::size_t size() const noexcept {
-      return static_cast<std::size_t>(last - first);
-    }
-  };
-
-  static Run take_run(Run& rest) noexcept {
-    const BodyElement* first = rest.first;
-    while (!rest.empty() && (first->row->ordered || compare_labels(*first, *rest.first) == 0))
-      ++rest.first;
-    return {first, rest.first};
-  }
+  using Run = std::span<const BodyElement>;
 
   bool elements(std::string_view name, const BodyElements& a, const BodyElements& b) {
-    Run x{a.elements().begin(), a.elements().end()};
-    Run y{b.elements().begin(), b.elements().end()};
+    Run x = a.elements();
+    Run y = b.elements();
+    const auto by_labels = [](const BodyElement& m, const BodyElement& n) {
+      return m.row->ordered ? 0 : compare_labels(m, n);
+    };
     bool all_same = true;
     while ((!x.empty() || !y.empty()) && (all_same || Listener::listens)) {
-      const bool ordered = (x.empty() ? y : x).first->row->ordered;
-      const int order = x.empty()   ? 1
-                        : y.empty() ? -1
-                        : ordered   ? 0
-                                    : compare_labels(*x.first, *y.first);
-      const Run before = order <= 0 ? take_run(x) : Run{};
-      const Run after = order >= 0 ? take_run(y) : Run{};
+      const auto [before, after] = take_next_runs(x, y, by_labels);
       all_same = run(name, before, after) && all_same;
     }
     return all_same;
@@ -314,22 +296,21 @@ class BodyComparison : public ValueComparison<Listener> {
       if (!lone && this->listener().pairs_alike_blocks()) return run_by_likeness(name, a, b);
     }
     const auto added = [&](std::size_t i) {
-      this->report_added(enter_block(name, b.first[i], i, lone), fragment_of(b.first[i]));
+      this->report_added(enter_block(name, b[i], i, lone), fragment_of(b[i]));
     };
     const auto removed = [&](std::size_t i) {
-      this->report_removed(enter_block(name, a.first[i], i, lone), fragment_of(a.first[i]));
+      this->report_removed(enter_block(name, a[i], i, lone), fragment_of(a[i]));
     };
     return this->sequences(
-        a.size(), b.size(),
-        [&](std::size_t i, std::size_t j) { return are_equal(a.first[i], b.first[j]); },
+        a.size(), b.size(), [&](std::size_t i, std::size_t j) { return are_equal(a[i], b[j]); },
         [&](std::size_t i, std::size_t j) {
-          if (!are_alike(a.first[i], b.first[j])) {
+          if (!are_alike(a[i], b[j])) {
             removed(i);
             added(j);
             return false;
           }
-          const std::size_t mark = enter_block(name, a.first[i], i, lone);
-          const bool same = element(a.first[i], b.first[j]);
+          const std::size_t mark = enter_block(name, a[i], i, lone);
+          const bool same = element(a[i], b[j]);
           this->listener().leave(mark);
           return same;
         },
@@ -339,16 +320,14 @@ class BodyComparison : public ValueComparison<Listener> {
   /// Compares each block with the old one that it most resembles. A path has the new index, unless
   /// the block was removed.
   bool run_by_likeness(std::string_view name, const Run& a, const Run& b) {
-    const auto same = [&](std::size_t i, std::size_t j) {
-      return are_equal(a.first[i], b.first[j]);
-    };
+    const auto same = [&](std::size_t i, std::size_t j) { return are_equal(a[i], b[j]); };
     const auto describe = [&](const BodyElement& element, WordHashes& out) {
       add_words(out, {}, element.at);
       // Among many blocks, each single word may be too common to pair them.
       if (a.size() + b.size() > AlikePairs::most_owners) out.add({}, std::to_string(out.sum()));
     };
-    const auto old_words = [&](std::size_t i, WordHashes& out) { describe(a.first[i], out); };
-    const auto new_words = [&](std::size_t j, WordHashes& out) { describe(b.first[j], out); };
+    const auto old_words = [&](std::size_t i, WordHashes& out) { describe(a[i], out); };
+    const auto new_words = [&](std::size_t j, WordHashes& out) { describe(b[j], out); };
     const PlainArray<SiblingIndexes> pairs =
         paired_siblings({a.size(), b.size(), same, old_words, new_words});
     std::size_t moves = 0;
@@ -356,24 +335,23 @@ class BodyComparison : public ValueComparison<Listener> {
     const bool lists_moves = moves <= most_single_moves;
     bool all_same = true;
     for (const auto [i, j, has_moved] : pairs) {
-      if (i != unmatched && j != unmatched && are_alike(a.first[i], b.first[j])) {
-        const std::size_t mark = enter_block(name, b.first[j], j, /*lone=*/false);
-        const NodeRef outer = this->listener().exchange_sibling(b.first[j].at);
+      if (i != unmatched && j != unmatched && are_alike(a[i], b[j])) {
+        const std::size_t mark = enter_block(name, b[j], j, /*lone=*/false);
+        const NodeRef outer = this->listener().exchange_sibling(b[j].at);
         if (has_moved && lists_moves) this->listener().moved(i);
-        all_same = element(a.first[i], b.first[j]) && !has_moved && all_same;
+        all_same = element(a[i], b[j]) && !has_moved && all_same;
         this->listener().exchange_sibling(outer);
         this->listener().leave(mark);
         continue;
       }
       all_same = false;
       if (i != unmatched)
-        this->report_removed(enter_block(name, a.first[i], i, false), fragment_of(a.first[i]));
-      if (j != unmatched)
-        this->report_added(enter_block(name, b.first[j], j, false), fragment_of(b.first[j]));
+        this->report_removed(enter_block(name, a[i], i, false), fragment_of(a[i]));
+      if (j != unmatched) this->report_added(enter_block(name, b[j], j, false), fragment_of(b[j]));
     }
     if (!lists_moves) {
       bool are_dynamic = true;
-      for (std::size_t j = 0; j < b.size(); ++j) are_dynamic = are_dynamic && b.first[j].generates;
+      for (std::size_t j = 0; j < b.size(); ++j) are_dynamic = are_dynamic && b[j].generates;
       const std::size_t mark = enter_element(name, are_dynamic, npos);
       this->listener().shuffled();
       this->listener().leave(mark);

@@ -10,6 +10,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -39,12 +40,11 @@ class DocumentComparison {
     if (!all_same && !Listener::listens) return false;
     const PlainArray<TopBlock> blocks_a = sorted_blocks(a, headings_a);
     const PlainArray<TopBlock> blocks_b = sorted_blocks(b, headings_b);
-    Run x{blocks_a.begin(), blocks_a.end()};
-    Run y{blocks_b.begin(), blocks_b.end()};
+    Run x = blocks_a;
+    Run y = blocks_b;
+    const auto by_key = [](const TopBlock& m, const TopBlock& n) { return m.key.compare(n.key); };
     while ((!x.empty() || !y.empty()) && (all_same || Listener::listens)) {
-      const int order = x.empty() ? 1 : y.empty() ? -1 : x.first->key.compare(y.first->key);
-      const Run before = order <= 0 ? take_run(x) : Run{};
-      const Run after = order >= 0 ? take_run(y) : Run{};
+      const auto [before, after] = take_next_runs(x, y, by_key);
       all_same = run(before, after) && all_same;
     }
     const bool in_order = (!all_same && !Listener::listens) || are_in_order();
@@ -84,22 +84,7 @@ class DocumentComparison {
   };
 
   /// A range of blocks, usually those that share a key.
-  struct Run {
-    const TopBlock* first = nullptr;
-    const TopBlock* last = nullptr;
-    [[nodiscard]] const TopBlock* begin() const noexcept { return first; }
-    [[nodiscard]] const TopBlock* end() const noexcept { return last; }
-    [[nodiscard]] bool empty() const noexcept { return first == last; }
-    [[nodiscard]] std::size_t size() const noexcept {
-      return static_cast<std::size_t>(last - first);
-    }
-  };
-
-  static Run take_run(Run& rest) noexcept {
-    const TopBlock* first = rest.first;
-    while (!rest.empty() && rest.first->key == first->key) ++rest.first;
-    return {first, rest.first};
-  }
+  using Run = std::span<const TopBlock>;
 
   /// Compares the items outside of any block: file-level comments and variable values.
   bool files(const Document& a, const Headings& headings_a, const Document& b,
@@ -144,13 +129,13 @@ class DocumentComparison {
   }
 
   bool run(const Run& a, const Run& b) {
-    const TopBlock& any = a.empty() ? *b.first : *a.first;
+    const TopBlock& any = a.empty() ? b.front() : a.front();
     const grammar::BlockType& row = any.block.row();
     begin(any.address);
     const bool are_single = a.size() == 1 && b.size() == 1;
     if (are_single && row.ordered)
-      ordered_.push_back({any.address, row.name, a.first->number, b.first->number});
-    if (row.merges || (are_single && a.first->heading_count + b.first->heading_count != 0)) {
+      ordered_.push_back({any.address, row.name, a.front().number, b.front().number});
+    if (row.merges || (are_single && a.front().heading_count + b.front().heading_count != 0)) {
       BodyParts x(bodies_.with_comments());
       BodyParts y(bodies_.with_comments());
       add_merged(x, a);
@@ -158,7 +143,7 @@ class DocumentComparison {
       return bodies_.bodies(x, y, row);
     }
     if (!are_single) return several(a, b, row);
-    return blocks(a.first->block, b.first->block);
+    return blocks(a.front().block, b.front().block);
   }
 
   /// Adds blocks that Terraform merges. Their order has no meaning, so it must not decide that of
@@ -188,13 +173,8 @@ class DocumentComparison {
 
   bool blocks(BlockRef a, BlockRef b) { return BlockComparison::compare(bodies_, a, b); }
 
-  void report(BlockRef block, bool is_removed) {
-    const Fragment fragment{.kind = Fragment::Kind::block, .at = block};
-    if (is_removed) {
-      listener_.removed(fragment);
-    } else {
-      listener_.added(fragment);
-    }
+  static Fragment fragment_of(const TopBlock& top) noexcept {
+    return {.kind = Fragment::Kind::block, .at = top.block};
   }
 
   /// A block with its canonical form.
@@ -218,8 +198,8 @@ class DocumentComparison {
   /// rest are paired by position.
   bool several(const Run& a, const Run& b, const grammar::BlockType& row) {
     if (a.empty() || b.empty()) {
-      for (const TopBlock& block : a) report(block.block, true);
-      for (const TopBlock& block : b) report(block.block, false);
+      for (const TopBlock& block : a) listener_.removed(fragment_of(block));
+      for (const TopBlock& block : b) listener_.added(fragment_of(block));
       return false;
     }
     PlainArray<CanonicalBlock> x = forms_of(a);
@@ -229,8 +209,10 @@ class DocumentComparison {
     std::size_t i = 0;
     for (; i < x.size() && i < y.size() && (all_same || Listener::listens); ++i)
       all_same = blocks(x[i].block->block, y[i].block->block) && all_same;
-    for (std::size_t rest = i; rest < x.size(); ++rest) report(x[rest].block->block, true);
-    for (std::size_t rest = i; rest < y.size(); ++rest) report(y[rest].block->block, false);
+    for (std::size_t rest = i; rest < x.size(); ++rest)
+      listener_.removed(fragment_of(*x[rest].block));
+    for (std::size_t rest = i; rest < y.size(); ++rest)
+      listener_.added(fragment_of(*y[rest].block));
     return all_same;
   }
 
