@@ -23,19 +23,19 @@ inline std::string comment_subject(std::string_view body_path, std::string_view 
 }
 
 constexpr std::string_view sign_between(std::string_view before, std::string_view after) noexcept {
-  if (before.empty() == after.empty()) return "~ ";
-  return before.empty() ? "+ " : "- ";
+  if (before.empty() == after.empty()) return "~";
+  return before.empty() ? "+" : "-";
 }
 
 /// Prints the lines that differ between two comments, of which one may be empty.
 inline void print_comment_change(ReportText& out, std::size_t indentation, std::string_view subject,
                                  std::string_view before, std::string_view after) {
   const std::string_view sign = sign_between(before, after);
-  const LineStart start{indentation, joined({sign, subject, ":"})};
+  const LineStart start{indentation, joined({sign, " ", subject, ":"})};
   out.begin_change(std::string(subject));
   out.set_texts(before, after);
   const std::string_view only = text::without_newline(before.empty() ? after : before);
-  if (sign != "~ " && !only.contains('\n')) return out.add(start, only);
+  if (sign != "~" && !only.contains('\n')) return out.add(start, only);
   out.add(start);
   print_line_changes(out, indentation + 4, nullptr, before, after);
 }
@@ -61,7 +61,8 @@ class CommentChanges {
     const std::size_t from = out_.size();
     for (const Item& item : items) print_item(item.path, item.before, item.after);
     if (out_.size() == from && shifted.empty())
-      print_line("~ ", comment_subject(body_path_, {}), "its spelling or its order differs");
+      out_.add_change(indentation_, "~", comment_subject(body_path_, {}),
+                      "its spelling or its order differs");
     return shifted;
   }
 
@@ -148,11 +149,6 @@ class CommentChanges {
     return comment;
   }
 
-  void print_line(std::string_view sign, const std::string& subject, std::string_view content) {
-    out_.begin_change(subject);
-    out_.add({indentation_, joined({sign, subject, ":"})}, content);
-  }
-
   /// A changed secret hides both versions, because the other may hold it too.
   void print_item(std::string_view path, const Comment& before, const Comment& after) {
     if (before.text == after.text && before.values.hash == after.values.hash) return;
@@ -160,7 +156,8 @@ class CommentChanges {
     const std::string subject =
         comment_subject(body_path_, has_secret ? commented_argument(path) : path);
     if (before.secret_lines != after.secret_lines || (has_secret && before.shown == after.shown))
-      return print_line(sign_between(before.text, after.text), subject, hidden_text);
+      return out_.add_change(indentation_, sign_between(before.text, after.text), subject,
+                             hidden_text);
     if (before.text != after.text)
       print_comment_change(out_, indentation_, subject, before.shown, after.shown);
     print_values(subject, before.values, after.values);

@@ -5,6 +5,7 @@
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/base/text/json_string.hpp>
+#include <tfpp/impl/language/hcl/text.hpp>
 #include <tfpp/impl/language/syntax/printer.hpp>
 
 #include <cstddef>
@@ -86,17 +87,12 @@ class JsonSource {
  private:
   static constexpr const char* spaces = " \t\r\n";
 
-  struct Range {
-    std::size_t begin;
-    std::size_t end;
-  };
-
   /// Passes the interpolation that starts here, and returns it with its braces.
   std::string_view take_interpolation() noexcept {
     if (next_ == interpolations_.size() || interpolations_[next_].begin != at_) return {};
-    const Range found = interpolations_[next_++];
+    const TextSpan found = interpolations_[next_++];
     at_ = found.end;
-    return std::string_view(source_).substr(found.begin, found.end - found.begin);
+    return found.in(source_);
   }
 
   bool read_string(std::string& hcl) {
@@ -147,7 +143,7 @@ class JsonSource {
   }
 
   std::string source_{};
-  PlainArray<Range> interpolations_{};
+  PlainArray<TextSpan> interpolations_{};
   bool has_templates_ = false;
   std::size_t at_ = 0;
   /// The first interpolation that has not been passed.

@@ -10,6 +10,7 @@
 #include <tfpp/impl/compare/report/reported_file.hpp>
 #include <tfpp/impl/compare/report/shared_changes.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <initializer_list>
@@ -96,9 +97,7 @@ class ReportLayout {
   }
 
   static bool has_shared_item(const Block& block) noexcept {
-    for (const bool is_shared : block.is_shared)
-      if (is_shared) return true;
-    return false;
+    return std::ranges::contains(block.is_shared, true);
   }
 
   /// Returns the line with the address, which for a renamed block is the new one.

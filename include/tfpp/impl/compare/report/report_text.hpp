@@ -33,11 +33,14 @@ constexpr bool continues_character(char byte) noexcept {
   return (static_cast<unsigned char>(byte) & 0xC0U) == 0x80U;
 }
 
-/// Returns whether a byte belongs to a word. Any character beyond ASCII does.
-constexpr bool is_word_byte(char c) noexcept {
-  return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' ||
+/// Returns whether a byte is a letter or a digit. Any character beyond ASCII counts as one.
+constexpr bool is_letter_or_digit(char c) noexcept {
+  return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
          static_cast<unsigned char>(c) >= 0x80U;
 }
+
+/// Returns whether a byte belongs to a word. Any character beyond ASCII does.
+constexpr bool is_word_byte(char c) noexcept { return is_letter_or_digit(c) || c == '_'; }
 
 /// The lines about one block. They are safe to print, and long ones are wrapped.
 class ReportText {
@@ -53,6 +56,13 @@ class ReportText {
   void begin_change(std::string path) { items_.push_back({.path = std::move(path)}); }
 
   void add_item(ReportItem item) { items_.push_back(std::move(item)); }
+
+  /// Adds an item with the line `sign subject: content`.
+  void add_change(std::size_t indentation, std::string_view sign, const std::string& subject,
+                  std::string_view content) {
+    begin_change(subject);
+    add({indentation, joined({sign, " ", subject, ":"})}, content);
+  }
 
   /// Adds a line that names the changes below it.
   void add_heading(const LineStart& start, std::string path) {

@@ -37,8 +37,8 @@ class ReportWriter final : public ChangeListener {
     LeanSet<std::pair<std::size_t, std::string>> seen;
     for (const auto& [old_path, comment] : moved_comments_) {
       if (seen.insert({comment.section, comment.subject}).second)
-        print_remark(sections_.all()[comment.section].text, comment.subject,
-                     "it is on another element");
+        sections_.all()[comment.section].text.add_change(indentation, "~", comment.subject,
+                                                         "it is on another element");
     }
     return std::move(sections_);
   }
@@ -53,14 +53,15 @@ class ReportWriter final : public ChangeListener {
     const Change change = here(ChangeKind::changed);
     ReportText& out = sections_.below(change.address);
     const std::size_t from = out.size();
-    print_remark(out, change.path, joined({"moved from [", std::to_string(old_index), "]"}));
+    out.add_change(indentation, "~", change.path,
+                   joined({"moved from [", std::to_string(old_index), "]"}));
     name_sibling(change, from);
   }
 
   void shuffled() override {
     const Change change = here(ChangeKind::changed);
-    print_remark(sections_.below(change.address), change.path,
-                 "the blocks are in a different order");
+    sections_.below(change.address)
+        .add_change(indentation, "~", change.path, "the blocks are in a different order");
   }
 
  private:
@@ -75,11 +76,6 @@ class ReportWriter final : public ChangeListener {
   };
 
   [[nodiscard]] bool is_in_rename() const noexcept { return file_ == BlockRenames::none; }
-
-  static void print_remark(ReportText& out, const std::string& subject, std::string_view remark) {
-    out.begin_change(subject);
-    out.add({indentation, joined({"~ ", subject, ":"})}, remark);
-  }
 
   [[nodiscard]] bool path_ends_in_comment() const noexcept {
     return path().ends_with(comment_property);
@@ -153,11 +149,9 @@ class ReportWriter final : public ChangeListener {
     const auto is_secret = [&](const Fragment* one) {
       return one != nullptr && secret_.are_in(one->at);
     };
-    if (is_secret(before) || is_secret(after)) {
-      const std::string subject = comment_subject(body_path, {});
-      out.begin_change(subject);
-      return out.add({indentation, joined({sign_of(change.kind), " ", subject, ":"})}, hidden_text);
-    }
+    if (is_secret(before) || is_secret(after))
+      return out.add_change(indentation, sign_of(change.kind), comment_subject(body_path, {}),
+                            hidden_text);
     const auto lines_of = [](const Fragment* one) {
       CommentLines lines;
       if (one != nullptr && one->comments != nullptr) lines = *one->comments;

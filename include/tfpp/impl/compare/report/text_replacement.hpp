@@ -14,26 +14,16 @@
 
 namespace tfpp::detail {
 
-/// Returns whether a byte is a letter or a digit. Any character beyond ASCII counts as one.
-constexpr bool is_letter_or_digit(char c) noexcept {
-  return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
-         static_cast<unsigned char>(c) >= 0x80U;
-}
-
 /// An edit that turns many different texts into their new versions, such as `blue` to `green`.
 struct TextReplacement {
   enum class Place : std::uint8_t { everywhere, start, end };
 
+  Place place = Place::everywhere;
   /// At the start and at the end, one of the two is empty.
   std::string from{};
   std::string to{};
-  Place place = Place::everywhere;
 
-  friend bool operator<(const TextReplacement& a, const TextReplacement& b) noexcept {
-    if (a.place != b.place) return a.place < b.place;
-    return a.from != b.from ? a.from < b.from : a.to < b.to;
-  }
-  friend bool operator==(const TextReplacement&, const TextReplacement&) = default;
+  friend auto operator<=>(const TextReplacement&, const TextReplacement&) = default;
 
   /// Returns words such as `"blue" is replaced by "green"`.
   [[nodiscard]] std::string description() const {
@@ -125,7 +115,7 @@ class ReplacementSearch {
     const auto add = [&](Place place, std::string_view affix, std::size_t cut) {
       if (affix.size() > longest || (is_inside_word(longer, cut) && affix.size() < shortest_piece))
         return;
-      found_.push_back({std::string(grows ? "" : affix), std::string(grows ? affix : ""), place});
+      found_.push_back({place, std::string(grows ? "" : affix), std::string(grows ? affix : "")});
     };
     const std::size_t extra = longer.size() - shorter;
     if (longer.ends_with(kept)) add(Place::start, longer.substr(0, extra), extra);
@@ -160,7 +150,7 @@ class ReplacementSearch {
       at += is_replaced ? from.size() : 1;
     }
     if (!rest.empty()) return false;
-    found_.push_back({std::string(from), std::string(to)});
+    found_.push_back({Place::everywhere, std::string(from), std::string(to)});
     return true;
   }
 
