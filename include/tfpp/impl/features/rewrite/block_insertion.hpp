@@ -6,6 +6,7 @@
 #include <tfpp/impl/features/rewrite/json_editor.hpp>
 #include <tfpp/impl/features/rewrite/piece_writer.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -58,7 +59,6 @@ class BlockInsertion {
   using Paths = std::unordered_map<std::string, std::uint32_t>;
 
   struct Neighbor {
-    bool is_found = false;
     /// Whether the neighbor comes after the new block.
     bool follows = false;
     std::uint32_t number = 0;
@@ -102,10 +102,8 @@ class BlockInsertion {
 
   [[nodiscard]] Neighbor find_neighbor(std::uint32_t j, std::size_t common) const {
     const std::string path = matching_key(block(j), common - 1);
-    if (const auto last = last_.find(path); last != last_.end()) return {true, false, last->second};
-    if (const auto first = first_.find(path); first != first_.end())
-      return {true, true, first->second};
-    return {};
+    if (const auto last = last_.find(path); last != last_.end()) return {false, last->second};
+    return {true, first_.at(path)};
   }
 
   [[nodiscard]] std::string written(const std::vector<std::uint32_t>& group,
@@ -132,8 +130,10 @@ class BlockInsertion {
     std::size_t level = 0;
     while (level <= labels(j) && has_same_key(j, neighbor.number, level)) ++level;
     // Nesting deeper than an earlier insertion here would put this block ahead of it.
-    if (is_ordered(j))
-      level = lower(levels_.try_emplace(neighbor.number, level).first->second, level);
+    if (is_ordered(j)) {
+      std::size_t& shallowest = levels_.try_emplace(neighbor.number, level).first->second;
+      level = shallowest = (std::min)(shallowest, level);
+    }
     if (level > labels(j)) return insert_elements(group, body, neighbor.follows);
     const Id member =
         member_of_block(layout_, body, static_cast<int>(labels(j)), static_cast<int>(level));
@@ -149,11 +149,6 @@ class BlockInsertion {
     }
     if (repeats) return editor_.pair_up(object, joined({"{", text, "}"}), neighbor.follows);
     insert_item(member, std::move(text), neighbor.follows);
-  }
-
-  /// Sets `level` to the minimum of both arguments and returns it.
-  static std::size_t lower(std::size_t& level, std::size_t to) noexcept {
-    return level = level < to ? level : to;
   }
 
   /// Inserts blocks that have the same type and labels as the block whose body is `body`.

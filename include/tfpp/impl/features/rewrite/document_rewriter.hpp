@@ -6,6 +6,7 @@
 #include <tfpp/impl/load/json_reading.hpp>
 #include <tfpp/impl/load/reload.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -41,14 +42,14 @@ class DocumentRewriter {
     if (!is_loaded && before_.needs_reading) take_origins_by_address(after);
     if (is_loaded || before_.needs_reading) match_by_origin(places, after, is_loaded);
     if (!places.is_complete() || !reload_changes(document, after))
-      return write_from_scratch(document, out);
+      return write_from_scratch(document, Layout::pretty, out);
     JsonEditor editor(layout);
     BodyRewriter rewriter(layout, editor, is_loaded);
     if (!places.parts().empty()) {
       rewriter.rewrite_items(places, std::move(after));
     } else if (!after.empty()) {
       StringOutput text(0);
-      write_compact(document, text);
+      write_from_scratch(document, Layout::compact, text);
       editor.replace(0, text.take());
     }
     editor.write(out);
@@ -60,20 +61,12 @@ class DocumentRewriter {
                   " cannot be written as it was loaded: ", why, "; fix the JSON"});
   }
 
-  [[nodiscard]] WriteOptions options_with(Layout layout) const {
+  void write_from_scratch(const Document& document, Layout layout, Output& out) const {
     WriteOptions options = options_;
     options.layout = layout;
     options.order = Order::insertion;
     if (!options.target) options.target = source_.target;
-    return options;
-  }
-  void write_compact(const Document& document, Output& out) const {
-    JsonWriter(out, options_with(Layout::compact))
-
-        .write_document(header_of(document), tape_of(document), tree_of(document));
-  }
-  void write_from_scratch(const Document& document, Output& out) const {
-    JsonWriter(out, options_with(Layout::pretty))
+    JsonWriter(out, options)
         .write_document(header_of(document), tape_of(document), tree_of(document));
   }
 
@@ -110,8 +103,7 @@ class DocumentRewriter {
   void take_origins_by_address(const std::vector<ChangedItem>& after) {
     std::map<std::string, std::uint32_t> origins;
     for (const BlockTree::Entry& entry : tree_of(before_.document).entries())
-      origins.emplace(BlockView(tape_of(before_.document).cursor<BlockRef>(entry.block)).address(),
-                      entry.origin);
+      origins.emplace(BlockView(block_of(before_.document, entry)).address(), entry.origin);
     for (std::size_t j = 0; j < after.size(); ++j) {
       const BlockRef block = after[j].item.as_block();
       const auto found = block && block.label_count() != 0
@@ -138,16 +130,9 @@ class DocumentRewriter {
     std::vector<bool> is_taken(entries.size(), false);
     for (std::size_t j = 0; j < after.size(); ++j) {
       if (origins_[j] == BlockTree::none) continue;
-      std::size_t from = 0;
-      std::size_t to = entries.size();
-      while (from != to) {
-        const std::size_t middle = from + (to - from) / 2;
-        if (entries[middle].origin < origins_[j]) {
-          from = middle + 1;
-        } else {
-          to = middle;
-        }
-      }
+      const auto from = static_cast<std::size_t>(
+          std::ranges::lower_bound(entries, origins_[j], {}, &BlockTree::Entry::origin) -
+          entries.begin());
       const bool is_found = from < numbers.size() && from < entries.size() &&
                             entries[from].origin == origins_[j] && !is_taken[from];
       if (!is_found) continue;
@@ -181,7 +166,7 @@ class DocumentRewriter {
     for (const BlockRef block : tape.items().blocks())
       DocumentAccess::tree(changed).add(tape, block);
     StringOutput text(tape.size());
-    write_compact(changed, text);
+    write_from_scratch(changed, Layout::compact, text);
     Source like = source_;
     like.text.clear();
     after_ = reload(like, document.kind(), text.take());

@@ -429,9 +429,7 @@ class HclValueRewriter {
     const bool is_bare = value.is_expression()
                              ? !value.is_template()
                              : value.is_text() && element_reading(reading) != reading;
-    if (element.is_member() || !is_bare) return false;
-    const std::string_view source = value.text();
-    return source.substr(0, text::identifier_length(source)) == "for";
+    return !element.is_member() && is_bare && starts_with_for(value.text());
   }
 
   /// An object would be read as a `for` expression if its first key were that word.

@@ -7,6 +7,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -40,12 +41,11 @@ class JsonEditor {
   void remove(Id item) { removed_.push_back(item); }
   /// Inserts a member or element following `after`, or at the front if `after` is `none`.
   void insert(Id container, Id after, std::string compact) {
-    ++states_[container].inserted;
-    insertions_.push_back({container, after, std::move(compact)});
+    changed_[container].emplace(after, std::move(compact));
   }
   /// Wraps a value in a list and adds another element before or after it.
   void pair_up(Id value, std::string compact, bool is_before = false) {
-    pairings_.push_back({value, is_before, std::move(compact)});
+    pairings_[value].push_back({is_before, std::move(compact)});
   }
 
   /// Keeps a container even if it becomes empty.
@@ -56,8 +56,9 @@ class JsonEditor {
   /// Writes the edited text. The editor must not be used afterward.
   void write(Output& out) {
     apply_removals();
-    pair_all();
-    change_items();
+    for (const auto& [value, pairings] : pairings_) make_list(value, pairings);
+    for (const auto& [container, insertions] : changed_)
+      if (!is_gone(container)) change_items(container, insertions);
     changes_.write(layout_.text(), out);
   }
 
@@ -73,20 +74,14 @@ class JsonEditor {
   struct State {
     /// The number of original children that remain.
     std::uint32_t children = 0;
-    std::uint32_t inserted = 0;
     bool is_removed = false;
     bool stays_empty = false;
     bool keeps_some = false;
-    /// Whether the container is listed in `noted_` because its children changed.
-    bool is_noted = false;
   };
-  struct Insertion {
-    Id container = 0;
-    Id after = none;
-    std::string text{};
-  };
+  /// The new members or elements of a container, by the item that they follow.
+  using Insertions = std::multimap<Id, std::string>;
+
   struct Pairing {
-    Id value = 0;
     bool is_before = false;
     std::string text{};
   };
@@ -107,8 +102,8 @@ class JsonEditor {
     if (std::exchange(states_[item].is_removed, true)) return false;
     const Id container = layout_.parent(item);
     State& state = states_[container];
-    note(container);
-    if (--state.children != 0 || state.inserted != 0) return false;
+    const Insertions& insertions = changed_[container];
+    if (--state.children != 0 || !insertions.empty()) return false;
     const Id outer = layout_.parent(container);
     if (!state.stays_empty) return outer != none;
     return outer != none && states_[outer].keeps_some && states_[outer].children > 1;
@@ -121,62 +116,28 @@ class JsonEditor {
     return false;
   }
 
-  void note(Id container) {
-    if (!std::exchange(states_[container].is_noted, true)) noted_.push_back(container);
-  }
-
   // Values that become lists.
 
-  void pair_all() {
-    PlainArray<std::uint32_t> order;
-    for (std::uint32_t i = 0; i < pairings_.size(); ++i) order.push_back(i);
-    sort(order, [this](std::uint32_t a, std::uint32_t b) {
-      return pairings_[a].value < pairings_[b].value;
-    });
-    for (std::size_t i = 0; i < order.size();) {
-      const Id value = pairings_[order[i]].value;
-      const JsonStyle style = styles_.next_to(value, pairings_[order[i]].text.size());
-      std::string before = "[";
-      std::string trailing;
-      before += style.is_tall ? std::string_view() : style.bracket_space;
-      for (; i < order.size() && pairings_[order[i]].value == value; ++i) {
-        const Pairing& pairing = pairings_[order[i]];
-        std::string text = JsonRestyler(style, indentation(value)).restyle(pairing.text);
-        if (pairing.is_before) {
-          before.append(text).append(style.comma);
-        } else {
-          trailing.append(style.comma).append(text);
-        }
+  void make_list(Id value, const std::vector<Pairing>& pairings) {
+    const JsonStyle style = styles_.next_to(value, pairings.front().text.size());
+    std::string before = "[";
+    std::string trailing;
+    before += style.is_tall ? std::string_view() : style.bracket_space;
+    for (const Pairing& pairing : pairings) {
+      std::string text = JsonRestyler(style, indentation(value)).restyle(pairing.text);
+      if (pairing.is_before) {
+        before.append(text).append(style.comma);
+      } else {
+        trailing.append(style.comma).append(text);
       }
-      trailing += style.is_tall ? std::string_view() : style.bracket_space;
-      trailing += ']';
-      changes_.insert(layout_.begin(value), std::move(before), Rank::opening);
-      changes_.insert(layout_.end(value), std::move(trailing), Rank::closing);
     }
+    trailing += style.is_tall ? std::string_view() : style.bracket_space;
+    trailing += ']';
+    changes_.insert(layout_.begin(value), std::move(before), Rank::opening);
+    changes_.insert(layout_.end(value), std::move(trailing), Rank::closing);
   }
 
   // Turning insertions and removals into text changes.
-
-  void change_items() {
-    for (const Insertion& insertion : insertions_) note(insertion.container);
-    PlainArray<std::uint32_t> order;
-    for (std::uint32_t i = 0; i < insertions_.size(); ++i) order.push_back(i);
-    const auto place = [this](std::uint32_t i) {
-      const Insertion& insertion = insertions_[i];
-      // Adding 1 wraps `none` around to 0, so that it sorts first.
-      return std::uint64_t{insertion.container} << 32U | static_cast<Id>(insertion.after + 1);
-    };
-    sort(order, [&](std::uint32_t a, std::uint32_t b) { return place(a) < place(b); });
-    PlainArray<Id> containers;
-    for (const Id container : noted_) containers.push_back(container);
-    sort(containers, [](Id a, Id b) { return a < b; });
-    const std::uint32_t* next = order.begin();
-    for (const Id container : containers) {
-      const std::uint32_t* const first = next;
-      while (next != order.end() && insertions_[*next].container == container) ++next;
-      if (!is_gone(container)) change_items(container, first, next);
-    }
-  }
 
   /// The removals and insertions between two surviving items.
   struct Gap {
@@ -186,11 +147,11 @@ class JsonEditor {
     std::vector<const std::string*> inserted{};
   };
 
-  void change_items(Id container, const std::uint32_t* insertion, const std::uint32_t* end) {
+  void change_items(Id container, const Insertions& insertions) {
     Gap gap;
     const auto take = [&](Id after) {
-      for (; insertion != end && insertions_[*insertion].after == after; ++insertion)
-        gap.inserted.push_back(&insertions_[*insertion].text);
+      for (auto [next, end] = insertions.equal_range(after); next != end; ++next)
+        gap.inserted.push_back(&next->second);
     };
     take(none);
     for (Id item = layout_.first(container); item != none; item = layout_.next(item)) {
@@ -288,9 +249,10 @@ class JsonEditor {
   JsonStyleFinder styles_;
   std::vector<State> states_;
   std::vector<Id> removed_{};
-  std::vector<Id> noted_{};
-  std::vector<Insertion> insertions_{};
-  std::vector<Pairing> pairings_{};
+  /// The containers that gain or lose children.
+  std::map<Id, Insertions> changed_{};
+  /// The further elements of each value that becomes a list.
+  std::map<Id, std::vector<Pairing>> pairings_{};
   TextChanges changes_{};
 };
 

@@ -140,18 +140,13 @@ class JsonStyleFinder {
   using Id = JsonLayout::Id;
 
   /// Infers the overall style. Takes linear time.
-  explicit JsonStyleFinder(const JsonLayout& layout) : layout_(layout) {
+  explicit JsonStyleFinder(const JsonLayout& layout) : layout_(layout), usual_(sample()) {
     usual_.line_end = layout.line_end();
     usual_.is_tall = layout.is_tall(0);
-    const Found found = sample();
-    usual_.colon = found.colon.data() == nullptr ? (usual_.is_tall ? ": " : ":") : found.colon;
+    if (usual_.colon.data() == nullptr) usual_.colon = usual_.is_tall ? ": " : ":";
     const bool is_loose = usual_.is_tall || usual_.colon.ends_with(' ');
-    usual_.comma = found.comma.data() == nullptr ? (is_loose ? ", " : ",") : found.comma;
-    usual_.brace_space = found.brace_space;
-    usual_.bracket_space = found.bracket_space;
-    if (!found.unit.empty()) usual_.unit = found.unit;
-    usual_.flat_lists = found.flat_lists;
-    usual_.tight_lists = found.tight_lists;
+    if (usual_.comma.data() == nullptr) usual_.comma = is_loose ? ", " : ",";
+    if (usual_.unit.empty()) usual_.unit = JsonStyle().unit;
   }
 
   /// Returns the overall style.
@@ -204,16 +199,6 @@ class JsonStyleFinder {
   }
 
  private:
-  struct Found {
-    std::string_view colon{};
-    std::string_view comma{};
-    std::string_view unit{};
-    std::string_view brace_space{};
-    std::string_view bracket_space{};
-    bool flat_lists = false;
-    bool tight_lists = false;
-  };
-
   /// A longer item is spread over several lines even if its sibling fits on one line.
   static constexpr std::size_t max_flat_size = 80;
 
@@ -244,8 +229,8 @@ class JsonStyleFinder {
   }
 
   /// Samples the text. The first example of each convention wins.
-  [[nodiscard]] Found sample() const {
-    Found found;
+  [[nodiscard]] JsonStyle sample() const {
+    JsonStyle found{.unit = {}, .colon = {}, .comma = {}};
     bool any_flat_object = false;
     bool any_plain_list = false;
     bool any_list_of_objects = false;
@@ -273,7 +258,7 @@ class JsonStyleFinder {
     return found;
   }
 
-  void sample_comma(Id container, Found& found) const {
+  void sample_comma(Id container, JsonStyle& found) const {
     const Id first = layout_.first(container);
     const Id second = layout_.next(first);
     if (found.comma.data() != nullptr || second == JsonLayout::none) return;
@@ -281,7 +266,7 @@ class JsonStyleFinder {
   }
 
   const JsonLayout& layout_;
-  JsonStyle usual_{};
+  JsonStyle usual_;
 };
 
 }  // namespace tfpp::detail

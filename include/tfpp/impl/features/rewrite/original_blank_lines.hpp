@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/text/replaced_spans.hpp>
 #include <tfpp/impl/document/model/block_origins.hpp>
 #include <tfpp/impl/features/rewrite/item_outline.hpp>
 #include <tfpp/impl/language/hcl/spacing.hpp>
@@ -11,6 +12,7 @@
 #include <string>
 #include <string_view>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 namespace tfpp::detail {
@@ -32,15 +34,11 @@ class OriginalBlankLines {
       if (const OutlinedItem* original = original_of(entries[i])) compare(blocks[i], *original);
     }
     if (offsets_.empty()) return text;
-    std::string spaced;
-    std::size_t done = 0;
-    for (const std::size_t offset : offsets_) {
-      spaced.append(text, done, offset - done) += '\n';
-      done = offset;
-    }
+    text::ReplacedSpans spaced(text);
+    for (const std::size_t offset : offsets_) spaced.replace(offset, offset, "\n");
     // A blank line also ends the alignment of `=`.
     std::string aligned;
-    Spacing().format(spaced.append(text, done), aligned);
+    Spacing().format(*std::move(spaced).result(), aligned);
     return aligned;
   }
 
