@@ -15,6 +15,16 @@ struct BlockComparison {
     return are_written_alike(a, b, bodies.with_comments()) || have_same_body(bodies, a, b);
   }
 
+  /// Like `compare`, but takes both blocks as they are stored.
+  template <class Listener>
+  static bool have_same_body(BodyComparison<Listener>& bodies, BlockRef a, BlockRef b) {
+    BodyParts x(bodies.with_comments());
+    BodyParts y(bodies.with_comments());
+    x.add_block(a);
+    y.add_block(b);
+    return bodies.bodies(x, y, a.row());
+  }
+
  private:
   /// Data that is written as blocks equals those, although its comments are then on other items.
   static bool are_written_alike(BlockRef a, BlockRef b, bool with_comments) {
@@ -28,15 +38,6 @@ struct BlockComparison {
     NoListener silent;
     BodyComparison<NoListener> bodies(with_comments, silent);
     return have_same_body(bodies, a, b);
-  }
-
-  template <class Listener>
-  static bool have_same_body(BodyComparison<Listener>& bodies, BlockRef a, BlockRef b) {
-    BodyParts x(bodies.with_comments());
-    BodyParts y(bodies.with_comments());
-    x.add_block(a);
-    y.add_block(b);
-    return bodies.bodies(x, y, a.row());
   }
 };
 

@@ -51,7 +51,7 @@ class BodyRewriter {
     const std::vector<ItemPlace>& before = places.places();
     const Id leading_comment = rewrite_comments(places, after);
     std::erase_if(after, [](const ChangedItem& changed) { return !!changed.item.as_comment(); });
-    const ItemMatching matching(before, after, keeps_order_);
+    ItemMatching::run(before, after, keeps_order_);
     for (const Id part : places.parts()) editor_.keep_empty(part);
     if (layout_.is_array(places.body())) editor_.keep_some(places.body());
     std::vector<bool> stays(before.size(), false);
@@ -123,7 +123,7 @@ class BodyRewriter {
           is_respelled(old.as_argument().value(), argument.value(), argument.reading()))
         return;
       return rewrite_value(old.as_argument().value(), argument.value(), before.value,
-                           PieceWriter::form_of_argument(argument));
+                           JsonValueWriter::form_of(argument.reading(), {}));
     }
 
     const BlockRef block = changed.item.as_block();
@@ -282,8 +282,7 @@ class BodyRewriter {
   void rewrite_list(ValueRef before, ValueRef after, Id place, TextForm form) {
     const std::vector<ValueRef> old(before.elements().begin(), before.elements().end());
     const std::vector<ValueRef> now(after.elements().begin(), after.elements().end());
-    const Matches matches =
-        pair_values(old, now, [](ValueRef a, ValueRef b) { return spells_same(a, b); }).in_order;
+    const Matches matches = pair_values(old, now).in_order;
     rewrite_children(
         place, matches, old.size(),
         [&](std::size_t i, std::size_t j, Id child) { rewrite_value(old[i], now[j], child, form); },
@@ -330,7 +329,7 @@ class BodyRewriter {
   void rewrite_children(Id place, const Matches& matches, std::size_t old_size,
                         const Rewrite& rewrite, const Write& write) {
     const std::vector<Id> children = children_of(place);
-    std::vector<bool> stays(old_size, false);
+    const std::vector<bool> stays = Alignment::taken(old_size, matches);
     editor_.keep_empty(place);
     Id previous = none;
     for (std::size_t j = 0; j < matches.size(); ++j) {
@@ -338,7 +337,6 @@ class BodyRewriter {
         editor_.insert(place, previous, write(j));
         continue;
       }
-      stays[matches[j]] = true;
       previous = children[matches[j]];
       rewrite(matches[j], j, previous);
     }

@@ -144,16 +144,8 @@ class HclRewriter {
   /// Matches the arguments and blocks.
   Pairs match_items(const BodyPair& body) const {
     Matches matches(body.after.size(), unmatched);
-    std::vector<bool> is_taken(body.before.size());
-    if (!body.block) match_by_origin(body, matches, is_taken);
-    KeyMatching matching;
-    for (std::uint32_t i = 0; i < body.before.size(); ++i)
-      if (body.before[i].tag() != Tag::comment && !is_taken[i])
-        matching.add_before(matching_key(body.before[i]), i);
-    for (std::uint32_t j = 0; j < body.after.size(); ++j)
-      if (body.after[j].tag() != Tag::comment && matches[j] == unmatched)
-        matching.add_after(matching_key(body.after[j]), j);
-    const Pairs alike = pair_items(matching, body.before, body.after);
+    if (!body.block) match_by_origin(body, matches);
+    const Pairs alike = pair_left_over(body.before, body.after, matches);
     for (std::size_t j = 0; j < matches.size(); ++j)
       matches[j] = (std::min)({matches[j], alike.in_order[j], alike.moved[j]});
     if (body.before.size() == body.after.size()) match_renamed_arguments(body, matches);
@@ -163,22 +155,10 @@ class HclRewriter {
 
   /// The text owns the order, except among the blocks of a sequence.
   Pairs with_moves(const BodyPair& body, Matches matches) const {
-    std::unordered_map<std::string_view, std::vector<std::size_t>> sequences;
-    for (std::size_t j = 0; j < matches.size(); ++j) {
-      const std::string_view sequence = sequence_of(body, body.after[j]);
-      if (!sequence.empty() && matches[j] != unmatched) sequences[sequence].push_back(j);
-    }
-    Matches moved(matches.size(), unmatched);
-    for (const auto& [name, blocks] : sequences) {
-      Matches own;
-      for (const std::size_t j : blocks) own.push_back(matches[j]);
-      const std::vector<bool> stays = Alignment::staying(own);
-      for (std::size_t at = 0; at < own.size(); ++at) {
-        if (stays[at]) continue;
-        matches[blocks[at]] = unmatched;
-        if (has_own_lines(body.before[own[at]])) moved[blocks[at]] = own[at];
-      }
-    }
+    Matches moved =
+        release_moved(body.after, matches, [&](ItemRef item) { return sequence_of(body, item); });
+    for (std::uint32_t& i : moved)
+      if (i != unmatched && !has_own_lines(body.before[i])) i = unmatched;
     return {std::move(matches), std::move(moved)};
   }
 
@@ -208,7 +188,8 @@ class HclRewriter {
     return editor_.starts_line(span.begin) && editor_.ends_line(span.end);
   }
 
-  void match_by_origin(const BodyPair& body, Matches& matches, std::vector<bool>& is_taken) const {
+  void match_by_origin(const BodyPair& body, Matches& matches) const {
+    std::vector<bool> is_taken(body.before.size());
     std::unordered_map<std::size_t, std::uint32_t> blocks;
     for (std::uint32_t i = 0; i < body.before.size(); ++i)
       if (body.before[i].tag() == Tag::block) blocks[place(body.before[i]).whole.begin] = i;

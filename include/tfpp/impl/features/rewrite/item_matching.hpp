@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/likeness.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
+#include <tfpp/impl/compare/block_comparison.hpp>
 #include <tfpp/impl/compare/body_comparison.hpp>
 #include <tfpp/impl/features/rewrite/same_spelling.hpp>
 #include <tfpp/impl/load/places/item_places.hpp>
@@ -12,6 +13,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <unordered_set>
 #include <utility>
 #include <vector>
@@ -135,13 +137,9 @@ class KeyMatching {
 inline bool has_same_content(ItemRef a, ItemRef b) {
   if (spells_same_item(a, b)) return true;
   if (!a.as_block() || !b.as_block()) return false;
-  BodyParts x(/*with_comments=*/true);
-  BodyParts y(/*with_comments=*/true);
-  x.add_block(a.as_block());
-  y.add_block(b.as_block());
   NoListener silent;
-  return BodyComparison<NoListener>(/*with_comments=*/true, silent)
-      .bodies(x, y, a.as_block().row());
+  BodyComparison<NoListener> bodies(/*with_comments=*/true, silent);
+  return BlockComparison::have_same_body(bodies, a.as_block(), b.as_block());
 }
 
 /// Runs `matching` on the arguments or blocks that were added to it.
@@ -154,12 +152,46 @@ inline Pairs pair_items(const KeyMatching& matching, const BodyItems& before,
        [&](std::size_t j, WordHashes& traits) { describe(traits, after[j]); }});
 }
 
+/// Pairs the arguments and blocks that `matches` has left over, by their `matching_key`.
+inline Pairs pair_left_over(const BodyItems& before, const BodyItems& after,
+                            const Matches& matches) {
+  const std::vector<bool> is_taken = Alignment::taken(before.size(), matches);
+  KeyMatching matching;
+  for (std::uint32_t i = 0; i < before.size(); ++i)
+    if (before[i].tag() != Tag::comment && !is_taken[i])
+      matching.add_before(matching_key(before[i]), i);
+  for (std::uint32_t j = 0; j < after.size(); ++j)
+    if (after[j].tag() != Tag::comment && matches[j] == unmatched)
+      matching.add_after(matching_key(after[j]), j);
+  return pair_items(matching, before, after);
+}
+
+/// Unmatches items that moved although their order matters, so that they are inserted again.
+/// Returns the matches that they had.
+/// @param group_of returns the group within which an item's order matters, or an empty string
+inline Matches release_moved(const BodyItems& after, Matches& matches,
+                             FunctionRef<std::string_view(ItemRef)> group_of) {
+  std::unordered_map<std::string_view, std::vector<std::size_t>> groups;
+  for (std::size_t j = 0; j < matches.size(); ++j) {
+    const std::string_view group = group_of(after[j]);
+    if (!group.empty() && matches[j] != unmatched) groups[group].push_back(j);
+  }
+  Matches moved(matches.size(), unmatched);
+  for (const auto& [name, items] : groups) {
+    Matches own;
+    for (const std::size_t j : items) own.push_back(matches[j]);
+    const std::vector<bool> stays = Alignment::staying(own);
+    for (std::size_t at = 0; at < own.size(); ++at)
+      if (!stays[at]) moved[items[at]] = std::exchange(matches[items[at]], unmatched);
+  }
+  return moved;
+}
+
 /// Pairs the elements of two lists.
-inline Pairs pair_values(const std::vector<ValueRef>& before, const std::vector<ValueRef>& after,
-                         FunctionRef<bool(ValueRef, ValueRef)> same) {
+inline Pairs pair_values(const std::vector<ValueRef>& before, const std::vector<ValueRef>& after) {
   return pair_by_likeness(
       {before.size(), after.size(),
-       [&](std::size_t i, std::size_t j) { return same(before[i], after[j]); },
+       [&](std::size_t i, std::size_t j) { return spells_same(before[i], after[j]); },
        [&](std::size_t i, WordHashes& traits) { describe(traits, {}, before[i]); },
        [&](std::size_t j, WordHashes& traits) { describe(traits, {}, after[j]); }});
 }
@@ -255,82 +287,32 @@ class RenamedBlocks {
 };
 
 /// Fills in `ChangedItem::match` for the arguments and blocks of a body.
-class ItemMatching {
- public:
+struct ItemMatching {
   /// Runs the matching. Existing matches in `after` are kept unless the item has to move.
-  ItemMatching(const std::vector<ItemPlace>& before, std::vector<ChangedItem>& after,
-               bool keeps_order)
-      : before_(before), after_(after) {
-    for (const ItemPlace& place : before_) old_.push_back(place.item);
-    for (const ChangedItem& changed : after_) now_.push_back(changed.item);
-    match_named();
-    if (!keeps_order) match_renamed();
-    if (keeps_order)
-      release_moved([](ItemRef item) { return std::string_view(item.as_argument() ? "=" : ""); });
-    release_moved(
-        [](ItemRef item) { return as_ordered_block(item) ? item.name() : std::string_view(); });
-  }
-
- private:
-  static bool is_comment(ItemRef item) noexcept { return item.tag() == Tag::comment; }
-
-  void match_named() {
-    std::vector<bool> is_taken(before_.size(), false);
-    for (const ChangedItem& changed : after_) {
-      if (changed.match != unmatched) is_taken[changed.match] = true;
-    }
-    KeyMatching matching;
-    for (std::uint32_t i = 0; i < before_.size(); ++i) {
-      if (!is_taken[i] && !is_comment(before_[i].item))
-        matching.add_before(matching_key(before_[i].item), i);
-    }
-    for (std::uint32_t j = 0; j < after_.size(); ++j) {
-      if (after_[j].match == unmatched && !is_comment(after_[j].item))
-        matching.add_after(matching_key(after_[j].item), j);
-    }
-    const Matches matches = pair_items(matching, old_, now_).in_order;
-    for (std::size_t j = 0; j < after_.size(); ++j)
-      if (matches[j] != unmatched) after_[j].match = matches[j];
-  }
-
-  void match_renamed() {
+  static void run(const std::vector<ItemPlace>& before, std::vector<ChangedItem>& after,
+                  bool keeps_order) {
+    BodyItems old;
+    BodyItems now;
     Matches matches;
-    for (const ChangedItem& changed : after_) matches.push_back(changed.match);
-    RenamedBlocks::match(old_, now_, matches);
-    for (std::size_t j = 0; j < matches.size(); ++j) after_[j].match = matches[j];
-  }
-
-  /// Unmatches items that moved although their order matters, so that they are inserted again.
-  /// @param kind_of returns the group within which an item's order matters, or an empty string
-  template <class KindOf>
-  void release_moved(const KindOf& kind_of) {
-    std::vector<std::string_view> kinds;
-    for (const ChangedItem& changed : after_) {
-      const std::string_view kind = kind_of(changed.item);
-      bool is_new = !kind.empty() && changed.match != unmatched;
-      for (const std::string_view known : kinds) is_new = is_new && known != kind;
-      if (is_new) kinds.push_back(kind);
+    for (const ItemPlace& place : before) old.push_back(place.item);
+    for (const ChangedItem& changed : after) {
+      now.push_back(changed.item);
+      matches.push_back(changed.match);
     }
-    for (const std::string_view kind : kinds) {
-      Matches matches;
-      std::vector<ChangedItem*> items;
-      for (ChangedItem& changed : after_) {
-        if (kind_of(changed.item) != kind) continue;
-        matches.push_back(changed.match);
-        items.push_back(&changed);
-      }
-      const std::vector<bool> stays = Alignment::staying(matches);
-      for (std::size_t i = 0; i < items.size(); ++i) {
-        if (!stays[i]) items[i]->match = unmatched;
-      }
+    const Matches named = pair_left_over(old, now, matches).in_order;
+    for (std::size_t j = 0; j < after.size(); ++j)
+      if (named[j] != unmatched) matches[j] = named[j];
+    if (keeps_order) {
+      release_moved(now, matches,
+                    [](ItemRef item) { return std::string_view(item.as_argument() ? "=" : ""); });
+    } else {
+      RenamedBlocks::match(old, now, matches);
     }
+    release_moved(now, matches, [](ItemRef item) {
+      return as_ordered_block(item) ? item.name() : std::string_view();
+    });
+    for (std::size_t j = 0; j < after.size(); ++j) after[j].match = matches[j];
   }
-
-  const std::vector<ItemPlace>& before_;
-  std::vector<ChangedItem>& after_;
-  /// The items of both.
-  BodyItems old_{};
-  BodyItems now_{};
 };
 
 }  // namespace tfpp::detail

@@ -19,11 +19,6 @@ class PieceWriter {
     return written([&](JsonWriter& out) { out.values().write_argument(item, true); });
   }
 
-  /// Returns the form in which an argument's value is written.
-  static TextForm form_of_argument(ArgumentRef item) {
-    return JsonValueWriter::form_of(item.reading(), {});
-  }
-
   static std::string value(ValueRef value, TextForm form) {
     return written([&](JsonWriter& out) { out.values().write_value(value, form); });
   }
