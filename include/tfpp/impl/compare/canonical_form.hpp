@@ -90,13 +90,6 @@ class CanonicalForm {
     return form_a == form_b;
   }
 
-  /// Returns the members of an object, sorted by name.
-  static PlainArray<KeyedMember> sorted_members(ValueRef object, Reading reading,
-                                                StringArena& strings) {
-    PlainArray<KeyedMember> members = members_of(object, reading, strings);
-    sort(members, [](const KeyedMember& a, const KeyedMember& b) { return a < b; });
-    return members;
-  }
   /// Returns the members of an object in their stored order.
   static PlainArray<KeyedMember> members_of(ValueRef object, Reading reading,
                                             StringArena& strings) {
@@ -125,10 +118,8 @@ class CanonicalForm {
   }
 
   static void append_sized(std::string& out, std::string_view text) {
-    const auto size = static_cast<std::uint32_t>(text.size());
-    char bytes[sizeof size];
-    std::memcpy(bytes, &size, sizeof size);
-    out.append(bytes, sizeof size).append(text);
+    append_bytes(out, static_cast<std::uint32_t>(text.size()));
+    out += text;
   }
 
   /// Returns a native expression in canonical form, or the trimmed text if it does not parse.
@@ -151,6 +142,11 @@ class CanonicalForm {
                                      !value.text().starts_with(text::byte_order_mark)));
   }
 
+  template <class Number>
+  static void append_bytes(std::string& out, Number number) {
+    out.append(reinterpret_cast<const char*>(&number), sizeof number);
+  }
+
   static void append_text(std::string& out, std::string_view text) {
     out += 't';
     append_sized(out, text);
@@ -160,10 +156,7 @@ class CanonicalForm {
     const bool is_zero = number.digits().empty();
     out += number.is_negative() != negated && !is_zero ? '-' : '+';
     append_sized(out, number.digits());
-    const std::int64_t point = number.point();
-    char bytes[sizeof point];
-    std::memcpy(bytes, &point, sizeof point);
-    out.append(bytes, sizeof point);
+    append_bytes<std::int64_t>(out, number.point());
   }
 
   static void append_single(std::string& out, ValueRef value, Reading reading) {
@@ -244,11 +237,8 @@ class CanonicalForm {
   }
 
   static void append_expression(std::string& out, ValueRef value) {
-    if (value.tag() == Tag::boolean) {
-      out += value.is_true() ? "bt" : "bf";
-      return;
-    }
-    if (value.tag() == Tag::number) return append_number(out, value.text());
+    if (value.tag() == Tag::boolean || value.tag() == Tag::number)
+      return append_converted(out, value, Reading::expression);
     if (is_plain(value)) return append_text(out, value.text());
     const bool is_native = !value.is_text() && !value.is_template();
     append_parsed(out, value.text(),
@@ -310,12 +300,11 @@ class CanonicalForm {
       out += static_cast<char>(node.kind());
       out += static_cast<char>(node.op());
       out += static_cast<char>(node.flags());
-      out.append(reinterpret_cast<const char*>(&children), sizeof children);
+      append_bytes(out, children);
       if (node.kind() == SyntaxKind::number) {
         append_number(out, node.text());
       } else if (const std::uint32_t number = variables.pass(node)) {
-        out.append(sizeof number, '\xff')
-            .append(reinterpret_cast<const char*>(&number), sizeof number);
+        append_bytes(out.append(sizeof number, '\xff'), number);
       } else {
         append_sized(out, node.text());
       }
@@ -361,8 +350,10 @@ class CanonicalForm {
 
   static void append_object(std::string& out, ValueRef object, Reading reading) {
     StringArena strings;
+    PlainArray<KeyedMember> members = members_of(object, reading, strings);
+    sort(members, [](const KeyedMember& a, const KeyedMember& b) { return a < b; });
     out += '{';
-    for (const KeyedMember& member : sorted_members(object, reading, strings)) {
+    for (const KeyedMember& member : members) {
       append_sized(out, member.name);
       if (is_provider_source(reading, member.name, member.value)) {
         append_text(out, canonical_source(member.value.text()));

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <tfpp/grammar.hpp>
+#include <tfpp/impl/base/text/ascii_case.hpp>
 #include <tfpp/impl/document/tape/tape.hpp>
 
 #include <string>
@@ -22,7 +23,7 @@ inline std::string canonical_source(std::string_view source) {
   std::string out;
   if (source.find('/') == source.rfind('/')) out += "registry.terraform.io/";
   if (source.find('/') == std::string_view::npos) out += "hashicorp/";
-  for (const char c : source) out += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  for (const char c : source) out += in_lowercase(c);
   return out;
 }
 

@@ -28,8 +28,7 @@ inline std::uint32_t secret_reads_in(ValueRef value, const SecretNodes& secret) 
   std::uint32_t count = 0;
   for (const ValueRef part : value.parts()) count += secret_reads_in(part, secret);
   if (!value.is_expression() || !secret.reads_secret) return count;
-  const ParsedSyntax parsed =
-      value.is_template() ? parse_template(value.text()) : parse_expression(value.text());
+  const ParsedSyntax parsed = parse_for_secrets(value);
   return parsed.ok() ? secret_reads_in(parsed.tree().root(), secret) : 0;
 }
 

@@ -84,17 +84,8 @@ class MessageSecrets {
     return false;
   }
 
-  struct Recorder {
-    MessageSecrets* owner;
-    void operator()(NodeRef node, const SecretWalk::Trace& trace) const {
-      owner->traces_[node] = trace;
-    }
-  };
-
   LeanMap<NodeRef, SecretWalk::Trace> traces_{};
-  Recorder recorder_{this};
-  SecretWalk::TraceSink sink_{recorder_};
-  SecretWalk walk_{&sink_};
+  SecretWalk walk_{[this](NodeRef node, const SecretWalk::Trace& trace) { traces_[node] = trace; }};
   SecretGraph::Harmless harmless_{};
 };
 

@@ -86,10 +86,12 @@ class SecretWalk {
     SecretGraph::Part result = 0;
     SecretExpressions::Selectors selectors{};
   };
-  using TraceSink = FunctionRef<void(NodeRef, const Trace&)>;
+  using TraceSink = std::function<void(NodeRef, const Trace&)>;
 
-  /// @param traces If not null, it is called for each value, and must outlive this object.
-  explicit SecretWalk(const TraceSink* traces = nullptr) : traces_(traces) { graph_.mark(always_); }
+  /// @param traces If not null, it is called for each value.
+  explicit SecretWalk(TraceSink traces = nullptr) : traces_(std::move(traces)) {
+    graph_.mark(always_);
+  }
   SecretWalk(const SecretWalk&) = delete;
   SecretWalk& operator=(const SecretWalk&) = delete;
 
@@ -430,7 +432,7 @@ class SecretWalk {
       graph_.mark(part, marked->second);
       context_.has_marks = true;
     }
-    if (traces_ != nullptr) (*traces_)(node_of(value), Trace{part, std::exchange(selectors_, {})});
+    if (traces_ != nullptr) traces_(node_of(value), Trace{part, std::exchange(selectors_, {})});
     return part;
   }
 
@@ -529,7 +531,7 @@ class SecretWalk {
   bool stores_secret_ = false;
   Stored stored_ = Stored::nothing;
   /// May be null.
-  const TraceSink* traces_ = nullptr;
+  TraceSink traces_;
   /// Those of the value that is being read.
   SecretExpressions::Selectors selectors_{};
 };

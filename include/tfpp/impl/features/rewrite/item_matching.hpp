@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <span>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -80,25 +81,21 @@ class KeyMatching {
     const PlainArray<const Keyed*> before = sorted(before_);
     const PlainArray<const Keyed*> after = sorted(after_);
     Pairs out{Matches(all.new_count, unmatched), Matches(all.new_count, unmatched)};
-    std::size_t i = 0;
-    for (std::size_t j = 0; j < after.size();) {
-      const std::string& key = after[j]->key;
-      while (i < before.size() && before[i]->key < key) ++i;
-      const std::size_t i_end = end_of_group(before, i, key);
-      const std::size_t j_end = end_of_group(after, j, key);
-      const auto old = [&](std::size_t a) { return before[i + a]->number; };
-      const auto now = [&](std::size_t b) { return after[j + b]->number; };
+    const auto by_key = [](const Keyed* a, const Keyed* b) { return a->key.compare(b->key); };
+    for (Group x = before, y = after; !y.empty();) {
+      const std::pair<Group, Group> runs = take_next_runs(x, y, by_key);
+      if (runs.second.empty()) continue;
+      const auto old = [&](std::size_t a) { return runs.first[a]->number; };
+      const auto now = [&](std::size_t b) { return runs.second[b]->number; };
       const Pairs group = pair_by_likeness(
-          {i_end - i, j_end - j,
+          {runs.first.size(), runs.second.size(),
            [&](std::size_t a, std::size_t b) { return all.are_same(old(a), now(b)); },
            [&](std::size_t a, WordHashes& traits) { all.describe_old(old(a), traits); },
            [&](std::size_t b, WordHashes& traits) { all.describe_new(now(b), traits); }});
-      for (std::size_t b = 0; b < j_end - j; ++b) {
+      for (std::size_t b = 0; b < runs.second.size(); ++b) {
         if (group.in_order[b] != unmatched) out.in_order[now(b)] = old(group.in_order[b]);
         if (group.moved[b] != unmatched) out.moved[now(b)] = old(group.moved[b]);
       }
-      i = i_end;
-      j = j_end;
     }
     return out;
   }
@@ -116,17 +113,13 @@ class KeyMatching {
     std::string key{};
     std::uint32_t number = 0;
   };
+  using Group = std::span<const Keyed* const>;
 
   static PlainArray<const Keyed*> sorted(const std::vector<Keyed>& parts) {
     PlainArray<const Keyed*> out;
     for (const Keyed& part : parts) out.push_back(&part);
     sort(out, [](const Keyed* a, const Keyed* b) { return a->key < b->key; });
     return out;
-  }
-  static std::size_t end_of_group(const PlainArray<const Keyed*>& parts, std::size_t at,
-                                  const std::string& key) {
-    while (at < parts.size() && parts[at]->key == key) ++at;
-    return at;
   }
 
   std::vector<Keyed> before_{};
