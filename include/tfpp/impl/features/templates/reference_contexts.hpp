@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/document/expr/visit.hpp>
 #include <tfpp/impl/features/templates/positions.hpp>
 
 #include <string_view>
@@ -22,13 +23,7 @@ class ReferenceContexts {
  public:
   ReferenceContexts(const SyntaxNode& root, TypeNeed need) {
     contexts_[root.index()].need = need;
-    std::vector<SyntaxNode> open{root};
-    while (!open.empty()) {
-      const SyntaxNode parent = open.back();
-      open.pop_back();
-      note_children(parent);
-      for (const SyntaxNode child : parent) open.push_back(child);
-    }
+    visit(root, [this](const SyntaxNode& parent) { note_children(parent); });
   }
 
   [[nodiscard]] const ReferenceContext& of(const SyntaxNode& node) const {

@@ -33,8 +33,6 @@ class ReferenceEdits {
     edits_.push_back(std::move(edit));
   }
 
-  [[nodiscard]] std::string source() const { return edited(nullptr); }
-
   [[nodiscard]] Value result() const {
     const std::string text = edited(nullptr);
     const ParsedSyntax parsed = parse_as(role_, text);

@@ -16,7 +16,6 @@ namespace tfpp::detail {
 
 /// What the renderers of all blocks share.
 struct RenderContext {
-  const Document& model;
   FilledVariables& variables;
   RenderScope& scope;
   TermPrinter& printer;

@@ -174,10 +174,8 @@ class BlockRenderer {
     if (!value.is_compound() || argument.is_never_blocks() || !needs_schema(block, argument))
       return false;
     if (likeness_of(value) == BlockLikeness::impossible) return false;
-    bool has_dynamic = false;
-    for_each_content(value, argument.name(), {},
-                     [&](const GeneratedContent&) { has_dynamic = true; });
-    if (has_dynamic || (block.generates_blocks() && assumed.is_repeated(argument))) return true;
+    if (holds_dynamic_block(argument)) return true;
+    if (block.generates_blocks() && assumed.is_repeated(argument)) return true;
     if (!may_refer_to_anything(value) || !is_undecided(block, argument)) return false;
     if (usually_names_block(argument.name())) return true;
     if (instances_ == Instances::some || usually_names_map(argument.name())) return false;

@@ -221,9 +221,8 @@ class CallReducer {
 
   /// Terraform's `merge` crashes if all its arguments are null objects of one type.
   static bool may_all_be_null_objects(const std::vector<TermPart>& arguments) {
-    for (const TermPart& argument : arguments)
-      if (!may_be_null_object(argument.term)) return false;
-    return !arguments.empty();
+    return !arguments.empty() &&
+           std::ranges::all_of(arguments, may_be_null_object, &TermPart::term);
   }
 
   static bool may_be_null_object(const Term& term) {

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/evaluate/rebuilt.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <utility>
 #include <vector>
@@ -11,29 +12,25 @@
 namespace tfpp::detail {
 
 inline bool are_objects_with_equal_names(const std::vector<EvaluatedType>& types) {
-  for (const EvaluatedType& type : types) {
-    if (!type.is(EvaluatedKind::object)) return false;
-    const auto& first = types.front().attributes();
-    if (type.attributes().size() != first.size()) return false;
-    for (std::size_t i = 0; i < first.size(); ++i)
-      if (type.attributes()[i].name != first[i].name) return false;
-  }
-  return true;
+  constexpr auto name = &EvaluatedType::Attribute::name;
+  return std::ranges::all_of(types, [&](const EvaluatedType& type) {
+    return type.is(EvaluatedKind::object) &&
+           std::ranges::equal(type.attributes(), types.front().attributes(), {}, name, name);
+  });
 }
 
-/// Appends the types of the elements or attributes of `type`.
-inline void append_part_types(std::vector<EvaluatedType>& out, const EvaluatedType& type) {
-  for (const EvaluatedType& element : type.elements()) out.push_back(element);
+/// Returns the types of the elements or attributes of `type`.
+inline std::vector<EvaluatedType> part_types(const EvaluatedType& type) {
+  std::vector<EvaluatedType> out = type.elements();
   for (const EvaluatedType::Attribute& attribute : type.attributes()) out.push_back(attribute.type);
+  return out;
 }
 
 /// Returns whether `type` or one of its parts, at any depth, is of this kind.
 inline bool contains_kind(const EvaluatedType& type, EvaluatedKind kind) {
   if (type.is(kind)) return true;
   if (type.depth() == 1) return false;
-  std::vector<EvaluatedType> parts;
-  append_part_types(parts, type);
-  for (const EvaluatedType& part : parts)
+  for (const EvaluatedType& part : part_types(type))
     if (contains_kind(part, kind)) return true;
   return false;
 }
@@ -57,7 +54,7 @@ inline bool unifying_changes_values(const std::vector<EvaluatedType>& types) {
   if (are_equal) return false;
   std::vector<EvaluatedType> inner;
   if (!are_objects_with_equal_names(known)) {
-    for (const EvaluatedType& type : known) append_part_types(inner, type);
+    for (const EvaluatedType& type : known) inner.append_range(part_types(type));
     return unifying_changes_values(inner);
   }
   for (std::size_t i = 0; i < first.attributes().size(); ++i) {

@@ -90,6 +90,12 @@ inline Term compound_of(const EvaluatedValue& value) {
   return out;
 }
 
+/// The parts of a set are in their author's order, which is not that of its elements.
+inline bool has_part_for_each_element(const Term& container) {
+  return container.is_compound() && container.value.kind() != EvaluatedKind::set &&
+         container.can_be_inlined();
+}
+
 /// Returns the term that has a part for each element of `term`, or a wholly known value; or null.
 inline const Term* known_collection_of(const Term& term) {
   const Term& container = term.equivalent ? *term.equivalent : term;
@@ -97,14 +103,7 @@ inline const Term* known_collection_of(const Term& term) {
   if (term.failure || !value.has_content() || value.type().is_primitive()) return nullptr;
   if (marks_of(value) != EvaluatedMarks::none || !value.has_known_order()) return nullptr;
   if (container.has_constant_value()) return &container;
-  const bool has_parts = container.is_compound() && value.kind() != EvaluatedKind::set;
-  return has_parts && container.can_be_inlined() ? &container : nullptr;
-}
-
-/// The parts of a set are in their author's order, which is not that of its elements.
-inline bool has_part_for_each_element(const Term& container) {
-  return container.is_compound() && container.value.kind() != EvaluatedKind::set &&
-         container.can_be_inlined();
+  return has_part_for_each_element(container) ? &container : nullptr;
 }
 
 /// Returns element `i` of the value of `container`, which comes from `known_collection_of`.

@@ -19,6 +19,15 @@ inline const Term* collection_to_expand(BlockRef dynamic, const Term& for_each) 
   return known_collection_of(for_each);
 }
 
+/// JSON writes nested blocks like values.
+inline bool holds_dynamic_block(ArgumentRef argument) {
+  bool is_found = false;
+  for_each_content(argument.value(), argument.name(), {},
+                   [&](const GeneratedContent&) { is_found = true; });
+  return is_found && !argument.is_never_blocks() &&
+         likeness_of(argument.value()) != BlockLikeness::impossible;
+}
+
 /// Counts the blocks that nested `dynamic` blocks will generate. Their number is a product, so a
 /// small input could otherwise use up all memory.
 class DynamicBlockCount {
@@ -104,15 +113,6 @@ class DynamicBlockCount {
         count_items(block, expansion.items(), copies);
       }
     }
-  }
-
-  /// JSON writes nested blocks like values.
-  static bool holds_dynamic_block(ArgumentRef argument) {
-    bool is_found = false;
-    for_each_content(argument.value(), argument.name(), {},
-                     [&](const GeneratedContent&) { is_found = true; });
-    return is_found && !argument.is_never_blocks() &&
-           likeness_of(argument.value()) != BlockLikeness::impossible;
   }
 
   RenderScope& scope_;

@@ -3,6 +3,7 @@
 
 #include <tfpp/api/document/expr/references.hpp>
 #include <tfpp/impl/features/templates/render/reduction.hpp>
+#include <tfpp/impl/features/templates/render/term_types.hpp>
 
 #include <cstddef>
 #include <optional>
@@ -15,13 +16,6 @@
 /// The condition is also a dependency. So it is removed only if the remaining branch refers to the
 /// block.
 namespace tfpp::detail {
-
-/// Returns the address that a term starts with, if it is a reference to no iterator.
-inline std::optional<Reference> address_named_by(const Term& term) {
-  if (term.form != TermForm::reference || !term.source || term.iterator_owner != nullptr)
-    return std::nullopt;
-  return read_address(term.node());
-}
 
 inline bool refers_to(const Term& term, const Address& address) {
   const std::optional<Reference> named = address_named_by(term);

@@ -51,8 +51,7 @@ inline Term unified_with(const Term& kept, const EvaluatedType& removed) {
     if (!kept.value.type().is_dynamic() || has_only_strings(kept)) return kept;
     return converted_term(kept, removed);
   }
-  if (kept.is_compound() && kept.value.kind() != EvaluatedKind::set && kept.can_be_inlined())
-    return with_unified_parts(kept, removed);
+  if (has_part_for_each_element(kept)) return with_unified_parts(kept, removed);
   Term out =
       term_of(TermForm::unification, {.parts = {{kept}}, .conversion = TypedSpelling(removed)});
   out.value = kept.value;

@@ -6,6 +6,7 @@
 #include <tfpp/impl/features/templates/filled_variables.hpp>
 #include <tfpp/impl/features/templates/render/value_reducer.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <optional>
 #include <span>
@@ -225,20 +226,14 @@ class TemplateInputs {
   static bool converts_objects_in_collection(const Term& term) {
     if (term.form == TermForm::conversion)
       return has_objects_in_collection(term.content->conversion->type());
-    if (!term.is_compound()) return false;
-    for (const TermPart& part : term.parts())
-      if (converts_objects_in_collection(part.term)) return true;
-    return false;
+    return term.is_compound() &&
+           std::ranges::any_of(term.parts(), converts_objects_in_collection, &TermPart::term);
   }
 
   static bool has_objects_in_collection(const EvaluatedType& type) {
     if (type.depth() == 1) return false;
     if (type.is_collection() && type.element().is(EvaluatedKind::object)) return true;
-    std::vector<EvaluatedType> parts;
-    append_part_types(parts, type);
-    for (const EvaluatedType& part : parts)
-      if (has_objects_in_collection(part)) return true;
-    return false;
+    return std::ranges::any_of(part_types(type), has_objects_in_collection);
   }
 
   const Document& model_;

@@ -30,7 +30,7 @@ class TemplateRenderer {
         printer_(added_),
         removed_(inputs.variables()),
         dynamic_blocks_(scope_),
-        context_{model, inputs.variables(), scope_, printer_, dynamic_blocks_} {}
+        context_{inputs.variables(), scope_, printer_, dynamic_blocks_} {}
 
   Document render() {
     for (const BlockView& block : model_.blocks()) render_block(node_of(block));

@@ -244,6 +244,13 @@ inline std::optional<std::string> string_of(const Term& term) {
   return string.as_string();
 }
 
+inline std::vector<EvaluatedType> types_of_parts(const Term& term, std::size_t first = 0) {
+  std::vector<EvaluatedType> types;
+  for (std::size_t i = first; i < term.parts().size(); ++i)
+    types.push_back(term.part(i).value.type());
+  return types;
+}
+
 inline bool is_empty_collection(const EvaluatedValue& value) {
   return value.has_content() && !value.type().is_primitive() && value.size() == 0;
 }

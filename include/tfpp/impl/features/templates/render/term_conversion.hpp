@@ -95,11 +95,9 @@ class TermConversion {
 
   /// Gives a tuple or an object whose parts are converted the type of the collection.
   [[nodiscard]] Term as_collection(Term compound) const {
-    std::vector<EvaluatedType> types;
-    for (const TermPart& part : compound.parts()) types.push_back(part.term.value.type());
     const EvaluatedType wanted = type().without_optional();
     const EvaluatedValue value = convert(compound.value, wanted).value;
-    const bool keeps_parts = !unifying_changes_values(types);
+    const bool keeps_parts = !unifying_changes_values(types_of_parts(compound));
     if (value.is_known() && value.has_known_type()) {
       // The elements have shown what `any` stands for.
       if (value.type() != wanted) return TermConversion(TypedSpelling(value.type())).of(compound);

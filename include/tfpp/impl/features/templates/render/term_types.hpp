@@ -5,21 +5,27 @@
 #include <tfpp/impl/features/templates/render/term.hpp>
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <vector>
 
 /// What the form of a term shows about its type, where the evaluator knows none.
 namespace tfpp::detail {
 
+/// Returns the address that a term starts with, if it is a reference to no iterator.
+inline std::optional<Reference> address_named_by(const Term& term) {
+  if (term.form != TermForm::reference || !term.source || term.iterator_owner != nullptr)
+    return std::nullopt;
+  return read_address(term.node());
+}
+
 /// Returns the steps after the address of a resource or a data source. Other terms have none.
 inline std::vector<SyntaxNode> steps_after_resource(const Term& term) {
   std::vector<SyntaxNode> steps;
-  if (term.form != TermForm::reference || !term.source || term.iterator_owner != nullptr)
-    return steps;
-  const Reference reference = read_address(term.node());
-  if (reference.address.kind > AddressKind::ephemeral) return steps;
+  const std::optional<Reference> reference = address_named_by(term);
+  if (!reference || reference->address.kind > AddressKind::ephemeral) return steps;
   for (const SyntaxNode step : term.node())
-    if (step.end_offset() > reference.end) steps.push_back(step);
+    if (step.end_offset() > reference->end) steps.push_back(step);
   return steps;
 }
 

@@ -6,6 +6,7 @@
 #include <tfpp/impl/features/templates/render/term_types.hpp>
 #include <tfpp/impl/language/grammar/function_table.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <string_view>
 #include <vector>
@@ -76,9 +77,7 @@ struct TypeRequirements {
 inline bool has_writable_type(const EvaluatedValue& value) {
   if (value.is_null()) return value.type().depth() == 1;
   if (value.type().is_collection() && value.size() == 0) return false;
-  for (const EvaluatedValue& element : value.elements())
-    if (!has_writable_type(element)) return false;
-  return true;
+  return std::ranges::all_of(value.elements(), has_writable_type);
 }
 
 /// A plan shows the type of an output whose value it knows, unless that is null.
@@ -117,9 +116,7 @@ inline bool unifying_is_visible(const Term& term, const EvaluatedType& other,
   if (!requirements.tells_list_from_set()) return false;
   if (other.is(EvaluatedKind::list) && may_be_set(term)) return true;
   if (other.depth() <= 2) return false;
-  std::vector<EvaluatedType> parts;
-  append_part_types(parts, other);
-  for (const EvaluatedType& part : parts)
+  for (const EvaluatedType& part : part_types(other))
     if (contains_kind(part, EvaluatedKind::list) || contains_kind(part, EvaluatedKind::set))
       return !has_only_strings(term);
   return false;
@@ -154,13 +151,6 @@ inline bool concat_needs_list_types(const Term& concat, const TypeRequirements& 
     if (list.size() != 0 || contains_kind(list.type(), EvaluatedKind::string)) return true;
   }
   return false;
-}
-
-inline std::vector<EvaluatedType> types_of_parts(const Term& term, std::size_t first = 0) {
-  std::vector<EvaluatedType> types;
-  for (std::size_t i = first; i < term.parts().size(); ++i)
-    types.push_back(term.part(i).value.type());
-  return types;
 }
 
 /// Returns the requirements for values that Terraform converts to one type.
@@ -273,7 +263,8 @@ class CallRequirements {
   [[nodiscard]] TypeRequirements of_set_function(const TypeRequirements& outer) const {
     std::vector<EvaluatedType> elements;
     for (const TermPart& part : call_.parts())
-      if (part.term.value.type().is_sequence()) append_part_types(elements, part.term.value.type());
+      if (part.term.value.type().is_sequence())
+        elements.append_range(part_types(part.term.value.type()));
     return requirements_to_unify(elements, outer);
   }
 
