@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/text/ascii_case.hpp>
 #include <tfpp/impl/evaluate/convert.hpp>
 #include <tfpp/impl/evaluate/mismatch.hpp>
 #include <tfpp/impl/evaluate/number_operations.hpp>
@@ -109,7 +110,7 @@ class Converter {
     } else if (type.is(tuple)) {
       out = to_tuple(value, type);
     } else if (type.is(object)) {
-      out = value.kind() == object ? to_object(value, type) : map_to_object(value, type);
+      out = to_object(value, type);
     } else if (type.is(map)) {
       out = to_map(value, type);
     } else {
@@ -147,9 +148,7 @@ class Converter {
     }
     if (converts_to_true(text)) return EvaluatedValue::boolean(true);
     if (converts_to_false(text)) return EvaluatedValue::boolean(false);
-    std::string lower;
-    for (const char c : text.substr(0, 8))
-      lower += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+    const std::string lower = in_lowercase(text.substr(0, 8));
     if ((lower == "true" || lower == "false") && !is_secret())
       return fail(joined({"expected a bool; write ", quoted_text(lower), " in lower case"}));
     return fail("expected a bool, but this string is neither \"true\" nor \"false\"");
@@ -165,34 +164,20 @@ class Converter {
     return EvaluatedValue::tuple(std::move(elements));
   }
 
+  /// Converts an object or a map. Only the type of an object shows whether its members fit.
   std::optional<EvaluatedValue> to_object(const EvaluatedValue& value, const EvaluatedType& type) {
+    const bool is_map = value.kind() != EvaluatedKind::object;
     Members members;
     for (const EvaluatedType::Attribute& wanted : type.attributes()) {
       const std::size_t i = value.find(wanted.name);
       if (i == value.size()) {
-        members.push_back({wanted.name, EvaluatedValue::null(wanted.type.without_optional())});
-        continue;
-      }
-      auto member = apply(value.elements()[i], wanted.type);
-      if (!member) return fail_in(joined({".", wanted.name}));
-      members.push_back({wanted.name, as_part(*member)});
-    }
-    return EvaluatedValue::object(std::move(members));
-  }
-
-  std::optional<EvaluatedValue> map_to_object(const EvaluatedValue& value,
-                                              const EvaluatedType& type) {
-    Members members;
-    for (const EvaluatedType::Attribute& wanted : type.attributes()) {
-      const std::size_t i = value.find(wanted.name);
-      if (i == value.size()) {
-        if (!wanted.is_optional) return fail(missing_attributes({wanted.name}));
+        if (is_map && !wanted.is_optional) return fail(missing_attributes({wanted.name}));
         members.push_back({wanted.name, EvaluatedValue::null(wanted.type.without_optional())});
         continue;
       }
       const EvaluatedValue& element = value.elements()[i];
-      auto member = to_element(element, wanted.type);
-      if (!member) return fail_in(key_step(wanted.name));
+      auto member = is_map ? to_element(element, wanted.type) : apply(element, wanted.type);
+      if (!member) return fail_in(is_map ? key_step(wanted.name) : joined({".", wanted.name}));
       members.push_back({wanted.name, as_part(*member)});
     }
     return EvaluatedValue::object(std::move(members));
@@ -236,12 +221,7 @@ class Converter {
 
   /// Returns the type to convert the elements to.
   EvaluatedType element_type(const EvaluatedValue& value, const EvaluatedType& type) const {
-    if (!type.element().is_dynamic()) return type.element();
-    if (value.type().is_collection()) return value.type().element();
-    return rules_
-        .unify(value.kind() == EvaluatedKind::tuple ? value.type().elements()
-                                                    : TypeRules::attribute_types({value.type()}))
-        .value_or(EvaluatedType());
+    return type.element().is_dynamic() ? rules_.element_of(value.type()) : type.element();
   }
 
   /// Gives the elements one type and returns it. Their types can differ if `element` contains

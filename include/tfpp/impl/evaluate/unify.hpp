@@ -33,6 +33,10 @@ class TypeRules {
   [[nodiscard]] EvaluatedType replace_dynamic(const EvaluatedType& from,
                                               const EvaluatedType& to) const;
 
+  /// Returns the element type of a collection, or the common type of the parts of a tuple or an
+  /// object. Returns `any` if there is none.
+  [[nodiscard]] EvaluatedType element_of(const EvaluatedType& type) const;
+
   /// The types of all attributes of these objects.
   static std::vector<EvaluatedType> attribute_types(const std::vector<EvaluatedType>& objects);
 
@@ -55,17 +59,13 @@ class TypeRules {
 
   [[nodiscard]] std::optional<EvaluatedType> unify_distinct(const Types& types) const;
 
-  [[nodiscard]] std::optional<EvaluatedType> unify_collections(EvaluatedKind kind,
-                                                               const Types& types,
-                                                               bool is_open) const;
-
   /// Unifies a mix of structural and collection types as a collection.
   [[nodiscard]] std::optional<EvaluatedType> unify_as(EvaluatedKind structure, EvaluatedKind kind,
                                                       Types types) const;
 
   static Types parts_of(const Types& structures);
 
-  [[nodiscard]] std::optional<EvaluatedType> to_collection(EvaluatedKind kind, Types elements,
+  [[nodiscard]] std::optional<EvaluatedType> to_collection(EvaluatedKind kind,
                                                            const Types& types) const;
 
   [[nodiscard]] std::optional<EvaluatedType> unify_objects(const Types& types) const;

@@ -57,16 +57,8 @@ TFPP_INLINE EvaluatedType TypeRules::replace_dynamic(const EvaluatedType& from,
   using enum EvaluatedKind;
   if (from.is_dynamic() || !to.has_dynamic()) return to;
   if (to.is_dynamic()) return from;
-  if (to.is_collection()) {
-    EvaluatedType element;
-    if (from.is_collection()) {
-      element = from.element();
-    } else {
-      element = unify(from.is(tuple) ? from.elements() : attribute_types({from}))
-                    .value_or(EvaluatedType());
-    }
-    return EvaluatedType::collection(to.kind(), replace_dynamic(element, to.element()));
-  }
+  if (to.is_collection())
+    return EvaluatedType::collection(to.kind(), replace_dynamic(element_of(from), to.element()));
   if (to.is(tuple)) {
     std::vector<EvaluatedType> elements;
     elements.reserve(to.elements().size());
@@ -85,6 +77,10 @@ TFPP_INLINE EvaluatedType TypeRules::replace_dynamic(const EvaluatedType& from,
     attributes.push_back({wanted.name, std::move(type), wanted.is_optional});
   }
   return EvaluatedType::object(std::move(attributes));
+}
+
+TFPP_INLINE EvaluatedType TypeRules::element_of(const EvaluatedType& type) const {
+  return type.is_collection() ? type.element() : unify(parts_of({type})).value_or(EvaluatedType());
 }
 
 TFPP_INLINE std::vector<EvaluatedType> TypeRules::attribute_types(
@@ -144,40 +140,23 @@ TFPP_INLINE std::optional<EvaluatedType> TypeRules::unify_distinct(const Types& 
   };
   const std::size_t open = count(dynamic);
   const auto are_all = [&](std::size_t some) { return some + open == types.size(); };
-  const std::size_t maps = count(map);
-  const std::size_t lists = count(list);
-  const std::size_t sets = count(set);
-  const std::size_t objects = count(object);
-  const std::size_t tuples = count(tuple);
-  if (maps > 0 && are_all(maps)) return unify_collections(map, types, open > 0);
-  if (maps > 0 && are_all(maps + objects)) {
+  for (const EvaluatedKind kind : {map, list, set, object, tuple}) {
+    if (count(kind) == 0 || !are_all(count(kind))) continue;
+    if (open > 0) return EvaluatedType();
+    if (kind == object) return unify_objects(types);
+    return kind == tuple ? unify_tuples(types) : to_collection(kind, types);
+  }
+  if (count(map) > 0 && are_all(count(map) + count(object))) {
     if (auto found = unify_as(object, map, types)) return found;
-  } else if (lists > 0 && are_all(lists)) {
-    return unify_collections(list, types, open > 0);
-  } else if (lists > 0 && are_all(lists + tuples)) {
+  } else if (count(list) > 0 && are_all(count(list) + count(tuple))) {
     if (auto found = unify_as(tuple, list, types)) return found;
-  } else if (sets > 0 && are_all(sets)) {
-    return unify_collections(set, types, open > 0);
-  } else if (objects > 0 && are_all(objects)) {
-    return open > 0 ? EvaluatedType() : unify_objects(types);
-  } else if (tuples > 0 && are_all(tuples)) {
-    return open > 0 ? EvaluatedType() : unify_tuples(types);
-  } else if (objects > 0 && tuples > 0) {
+  } else if (count(object) > 0 && count(tuple) > 0) {
     return std::nullopt;
   }
   for (const std::size_t i : by_preference(types)) {
     if (all_convert(types, types[i])) return types[i];
   }
   return std::nullopt;
-}
-
-TFPP_INLINE std::optional<EvaluatedType> TypeRules::unify_collections(EvaluatedKind kind,
-                                                                      const Types& types,
-                                                                      bool is_open) const {
-  if (is_open) return EvaluatedType();
-  Types elements;
-  for (const EvaluatedType& type : types) elements.push_back(type.element());
-  return to_collection(kind, std::move(elements), types);
 }
 
 TFPP_INLINE std::optional<EvaluatedType> TypeRules::unify_as(EvaluatedKind structure,
@@ -187,7 +166,7 @@ TFPP_INLINE std::optional<EvaluatedType> TypeRules::unify_as(EvaluatedKind struc
   for (const EvaluatedType& type : types) {
     if (type.is(structure)) structures.push_back(type);
   }
-  const auto common = to_collection(kind, parts_of(structures), structures);
+  const auto common = to_collection(kind, structures);
   if (!common) return std::nullopt;
   for (EvaluatedType& type : types) {
     if (type.is(structure)) type = *common;
@@ -205,9 +184,8 @@ TFPP_INLINE TypeRules::Types TypeRules::parts_of(const Types& structures) {
 }
 
 TFPP_INLINE std::optional<EvaluatedType> TypeRules::to_collection(EvaluatedKind kind,
-                                                                  Types elements,
                                                                   const Types& types) const {
-  const auto element = unify(std::move(elements));
+  const auto element = unify(parts_of(types));
   if (!element) return std::nullopt;
   auto collection = EvaluatedType::collection(kind, *element);
   if (!all_convert(types, collection)) return std::nullopt;
@@ -219,7 +197,7 @@ TFPP_INLINE std::optional<EvaluatedType> TypeRules::unify_objects(const Types& t
   for (const EvaluatedType& type : types) {
     const bool is_alike = std::ranges::equal(
         type.attributes(), first, [](const auto& a, const auto& b) { return a.name == b.name; });
-    if (!is_alike) return to_collection(EvaluatedKind::map, parts_of(types), types);
+    if (!is_alike) return to_collection(EvaluatedKind::map, types);
   }
   std::vector<EvaluatedType::Attribute> attributes;
   for (std::size_t i = 0; i < first.size(); ++i) {
@@ -230,15 +208,14 @@ TFPP_INLINE std::optional<EvaluatedType> TypeRules::unify_objects(const Types& t
     attributes.push_back({first[i].name, std::move(*common), false});
   }
   auto object = EvaluatedType::object(std::move(attributes));
-  if (!all_convert(types, object)) return to_collection(EvaluatedKind::map, parts_of(types), types);
+  if (!all_convert(types, object)) return to_collection(EvaluatedKind::map, types);
   return object;
 }
 
 TFPP_INLINE std::optional<EvaluatedType> TypeRules::unify_tuples(const Types& types) const {
   const std::size_t size = types.front().elements().size();
   for (const EvaluatedType& type : types) {
-    if (type.elements().size() != size)
-      return to_collection(EvaluatedKind::list, parts_of(types), types);
+    if (type.elements().size() != size) return to_collection(EvaluatedKind::list, types);
   }
   Types elements;
   for (std::size_t i = 0; i < size; ++i) {
@@ -249,7 +226,7 @@ TFPP_INLINE std::optional<EvaluatedType> TypeRules::unify_tuples(const Types& ty
     elements.push_back(std::move(*common));
   }
   auto tuple = EvaluatedType::tuple(std::move(elements));
-  if (!all_convert(types, tuple)) return to_collection(EvaluatedKind::list, parts_of(types), types);
+  if (!all_convert(types, tuple)) return to_collection(EvaluatedKind::list, types);
   return tuple;
 }
 
@@ -259,11 +236,9 @@ TFPP_INLINE int TypeRules::compare(const EvaluatedType& a, const EvaluatedType& 
   if (a.is_dynamic() || b.is_dynamic()) return a.is_dynamic() - b.is_dynamic();
   if (a.is_primitive() && b.is_primitive()) return b.is(string) - a.is(string);
   if (a.is_collection() && a.kind() == b.kind()) return compare(a.element(), b.element());
-  const auto is_pair = [](const EvaluatedType& x, EvaluatedKind general, const EvaluatedType& y,
-                          EvaluatedKind special) { return x.is(general) && y.is(special); };
-  const auto is_more_general = [&](const EvaluatedType& x, const EvaluatedType& y) {
-    return is_pair(x, tuple, y, set) || is_pair(x, list, y, set) || is_pair(x, list, y, tuple) ||
-           is_pair(x, map, y, object);
+  const auto is_more_general = [](const EvaluatedType& x, const EvaluatedType& y) {
+    return (x.is(tuple) && y.is(set)) || (x.is(list) && (y.is(set) || y.is(tuple))) ||
+           (x.is(map) && y.is(object));
   };
   if (is_more_general(a, b)) return -1;
   if (is_more_general(b, a)) return 1;
