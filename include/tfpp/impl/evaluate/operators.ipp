@@ -52,13 +52,6 @@ inline EvaluatedValue comparison(SyntaxOperator op, const EvaluatedValue& a,
                                  a.as_number() == b.as_number());
 }
 
-inline char arithmetic_symbol(SyntaxOperator op) {
-  if (op == SyntaxOperator::add) return '+';
-  if (op == SyntaxOperator::subtract) return '-';
-  if (op == SyntaxOperator::multiply) return '*';
-  return op == SyntaxOperator::divide ? '/' : '%';
-}
-
 inline std::optional<EvaluatedNumber> calculate(char symbol, const EvaluatedNumber& a,
                                                 const EvaluatedNumber& b) {
   if (symbol == '+') return add(a, b);
@@ -161,7 +154,7 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::arithmetic(const SyntaxNode& node,
   if (!a.is_known() || !b.is_known()) return unknown_result(node.op());
   const EvaluatedNumber& left = a.as_number();
   const EvaluatedNumber& right = b.as_number();
-  const char symbol = arithmetic_symbol(node.op());
+  const char symbol = spelling(node.op()).front();
   const std::optional<EvaluatedNumber> result = calculate(symbol, left, right);
   budget_.spend(Numbers::cost(left) + Numbers::cost(right) + (result ? Numbers::cost(*result) : 0));
   if (result) return EvaluatedValue::number(*result);

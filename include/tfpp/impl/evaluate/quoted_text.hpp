@@ -2,8 +2,10 @@
 #pragma once
 
 #include <tfpp/api/evaluate/value.hpp>
+#include <tfpp/impl/base/text/byte_encodings.hpp>
 #include <tfpp/impl/language/credentials/secret_text.hpp>
 
+#include <cstddef>
 #include <string>
 #include <string_view>
 
@@ -11,35 +13,16 @@ namespace tfpp::detail {
 
 /// Quotes and escapes a string as Terraform's messages do.
 inline std::string quoted_text(std::string_view text) {
-  constexpr std::string_view digits = "0123456789abcdef";
+  constexpr std::string_view special = "\"\\\n\r\t";
+  constexpr std::string_view letters = "\"\\nrt";
   std::string out = "\"";
   for (const char c : text) {
-    switch (c) {
-      case '"':
-        out += "\\\"";
-        break;
-      case '\\':
-        out += "\\\\";
-        break;
-      case '\n':
-        out += "\\n";
-        break;
-      case '\r':
-        out += "\\r";
-        break;
-      case '\t':
-        out += "\\t";
-        break;
-      default: {
-        const auto byte = static_cast<unsigned char>(c);
-        if (byte >= 0x20 && byte != 0x7F) {
-          out += c;
-          break;
-        }
-        out += "\\x";
-        out += digits[byte >> 4U];
-        out += digits[byte & 0xFU];
-      }
+    if (static_cast<unsigned char>(c) >= 0x20 && c != '"' && c != '\\' && c != 0x7F) {
+      out += c;
+    } else if (const std::size_t at = special.find(c); at != std::string_view::npos) {
+      (out += '\\') += letters[at];
+    } else {
+      out += "\\x" + text::to_hex({&c, 1});
     }
   }
   return out += '"';

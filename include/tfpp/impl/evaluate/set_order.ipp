@@ -4,6 +4,9 @@
 #include <tfpp/api/evaluate/value.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
+#include <tfpp/impl/base/text/byte_encodings.hpp>
+#include <tfpp/impl/evaluate/linked/decimal_digits.hpp>
+#include <tfpp/impl/evaluate/number_operations.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -89,7 +92,7 @@ class ValueSpeller {
     } else if (value.kind() != EvaluatedKind::number) {
       add_parts(value);
     } else if (purpose_ == Purpose::order) {
-      add_rounded(value.as_number().text());
+      add_rounded(value.as_number());
     } else if (purpose_ == Purpose::equality && value.as_number().is_zero()) {
       all_ += '0';
     } else {
@@ -123,69 +126,37 @@ class ValueSpeller {
       const auto byte = static_cast<unsigned char>(content[i]);
       const auto next = static_cast<unsigned char>(i + 1 < content.size() ? content[i + 1] : '\0');
       if (byte == 0xC2 && (next <= 0xA0 || next == 0xAD)) {
-        add_hex("\\u00", next);
-        ++i;
+        all_ += "\\u00" + text::to_hex(content.substr(++i, 1));
       } else if (byte >= ' ' && byte != '"' && byte != '\\' && byte != 0x7F) {
         all_ += content[i];
       } else if (const std::size_t at = special.find(content[i]); at != std::string_view::npos) {
         (all_ += '\\') += letters[at];
       } else {
-        add_hex("\\x", byte);
+        all_ += "\\x" + text::to_hex(content.substr(i, 1));
       }
     }
     all_ += '"';
   }
 
-  void add_hex(std::string_view start, unsigned byte) {
-    constexpr std::string_view digits = "0123456789abcdef";
-    (all_.append(start) += digits[byte / 16]) += digits[byte % 16];
-  }
-
   /// Appends a number as `%.10g` writes it.
-  void add_rounded(std::string digits) {
-    constexpr std::size_t precision = 10;
-    if (digits.size() <= precision && !digits.contains("0.0000")) {
-      all_ += digits;
+  void add_rounded(const EvaluatedNumber& number) {
+    constexpr int precision = 10;
+    if (const std::string plain = number.text();
+        std::cmp_less_equal(plain.size(), precision) && !plain.contains("0.0000")) {
+      all_ += plain;
       return;
     }
-    if (digits.front() == '-') {
-      all_ += '-';
-      digits.erase(0, 1);
-    }
-    const std::size_t dot = digits.find('.');
-    const bool is_whole = dot == std::string::npos;
-    auto exponent = static_cast<std::ptrdiff_t>(is_whole ? digits.size() : dot) - 1;
-    if (!is_whole) digits.erase(dot, 1);
-    const std::size_t zeros = digits.find_first_not_of('0');
-    exponent -= static_cast<std::ptrdiff_t>(zeros);
-    digits.erase(0, zeros);
-    digits.erase(digits.find_last_not_of('0') + 1);
-    if (digits.size() > precision) {
-      const bool is_tie = digits.size() == precision + 1 && digits.back() == '5';
-      // The binary value of a fraction may be on either side of the tie.
-      is_exact_ = is_exact_ && (is_whole || !is_tie);
-      const bool is_up = is_tie ? digits[precision - 1] % 2 != 0 : digits[precision] >= '5';
-      digits.resize(precision);
-      digits.erase(digits.find_last_not_of(is_up ? '9' : '0') + 1);
-      if (digits.empty()) {
-        digits += '0';
-        ++exponent;
-      }
-      if (is_up) ++digits.back();
-    }
-    add_scaled(std::move(digits), exponent);
-  }
-
-  /// @param exponent that of the first digit
-  void add_scaled(std::string digits, std::ptrdiff_t exponent) {
-    const auto places = static_cast<std::size_t>(exponent < 0 ? -exponent : exponent);
-    const bool is_plain = exponent >= -4 && exponent < 10;
-    if (is_plain && exponent < 0) digits.insert(std::size_t{0}, places, '0');
-    const std::size_t whole = is_plain && exponent > 0 ? places + 1 : 1;
-    if (digits.size() < whole) digits.resize(whole, '0');
-    all_.append(digits, 0, whole);
-    if (digits.size() > whole) all_.append(".").append(digits, whole);
+    if (number.is_negative()) all_ += '-';
+    DecimalDigits digits = Numbers::shortest_digits(number);
+    // The binary value of a fraction may be on either side of the tie.
+    if (digits.is_tie_after(precision) && digits.point < digits.size()) is_exact_ = false;
+    digits.round(precision);
+    const int exponent = digits.point - 1;
+    const bool is_plain = exponent >= -4 && exponent < precision;
+    if (!is_plain) digits.point = 1;
+    all_ += digits.fixed();
     if (is_plain) return;
+    const int places = exponent < 0 ? -exponent : exponent;
     all_.append(exponent < 0 ? "e-" : "e+").append(places < 10 ? "0" : "");
     all_ += std::to_string(places);
   }

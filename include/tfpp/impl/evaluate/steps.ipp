@@ -194,9 +194,7 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::index(const SyntaxNode& step, const Ev
 /// Returns the type of the element at an unknown index. Terraform knows nothing about it, but the
 /// objects that one schema describes are all alike.
 TFPP_INLINE EvaluatedType TreeEvaluator::any_element(const EvaluatedType& from) {
-  if (from.is_dynamic() || from.is_primitive() ||
-      (from.elements().empty() && from.attributes().empty()))
-    return {};
+  if (from.elements().empty() && from.attributes().empty()) return {};
   const EvaluatedType& first =
       from.elements().empty() ? from.attributes().front().type : from.element();
   return scope_.is_provider_object(first) ? from.shared_element() : EvaluatedType();

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/evaluate/syntax_place.hpp>
+#include <tfpp/impl/language/syntax/interpolation_search.hpp>
 
 #include <cstddef>
 #include <string_view>
@@ -29,6 +30,7 @@ TFPP_INLINE std::size_t SyntaxPlaces::start_of(const SyntaxNode& node) const {
   switch (node.kind()) {
     case SyntaxKind::binary:
     case SyntaxKind::conditional:
+    case SyntaxKind::template_if:
       return start(*node.begin()).begin;
     case SyntaxKind::reference:
     case SyntaxKind::postfix:
@@ -42,8 +44,6 @@ TFPP_INLINE std::size_t SyntaxPlaces::start_of(const SyntaxNode& node) const {
                            begins_with_empty_text(node.begin_offset() + 1))
                  ? start_of_text(node.begin_offset() + 1)
                  : start(*node.begin()).begin;
-    case SyntaxKind::template_if:
-      return start(*node.begin()).begin;
     default:
       return node.begin_offset();
   }
@@ -60,12 +60,8 @@ TFPP_INLINE bool SyntaxPlaces::begins_with_empty_text(std::size_t at) const {
 
 TFPP_INLINE bool SyntaxPlaces::is_single_interpolation(std::string_view text) noexcept {
   if (!text.starts_with("\"${")) return false;
-  std::size_t depth = 0;
-  for (std::size_t at = 0; at < text.size(); ++at) {
-    if (text[at] == '{') ++depth;
-    if (text[at] == '}' && --depth == 0) return text.substr(at).starts_with("}\"");
-  }
-  return false;
+  const std::string_view braces = balanced_braces(text);
+  return !braces.empty() && text.substr(braces.size()).starts_with('"');
 }
 
 TFPP_INLINE std::size_t SyntaxPlaces::start_of_text(std::size_t at) const {
@@ -133,8 +129,7 @@ TFPP_INLINE bool SyntaxPlaces::is_word_character(char c) noexcept {
 }
 
 TFPP_INLINE std::string_view SyntaxPlaces::trimmed_end(std::string_view text) noexcept {
-  const std::size_t last = text.find_last_not_of(" \t\r\n");
-  return text.substr(0, last == std::string_view::npos ? 0 : last + 1);
+  return text.substr(0, text.find_last_not_of(" \t\r\n") + 1);
 }
 
 TFPP_INLINE std::string_view SyntaxPlaces::trimmed_start(std::string_view text) noexcept {

@@ -38,9 +38,7 @@ TFPP_INLINE EvaluatedType EvaluatedType::collection(EvaluatedKind kind, Evaluate
 }
 
 TFPP_INLINE EvaluatedType EvaluatedType::tuple(std::vector<EvaluatedType> elements) {
-  Inner inner;
-  inner.elements = std::move(elements);
-  return {EvaluatedKind::tuple, std::move(inner)};
+  return {EvaluatedKind::tuple, Inner{.elements = std::move(elements)}};
 }
 
 TFPP_INLINE EvaluatedType EvaluatedType::object(std::vector<Attribute> attributes) {
@@ -48,9 +46,7 @@ TFPP_INLINE EvaluatedType EvaluatedType::object(std::vector<Attribute> attribute
   if (!std::ranges::is_sorted(attributes, is_before))
     std::ranges::stable_sort(attributes, is_before);
   attributes.erase(std::ranges::unique(attributes, {}, &Attribute::name).begin(), attributes.end());
-  Inner inner;
-  inner.attributes = std::move(attributes);
-  return {EvaluatedKind::object, std::move(inner)};
+  return {EvaluatedKind::object, Inner{.attributes = std::move(attributes)}};
 }
 
 TFPP_INLINE std::size_t EvaluatedType::find(std::string_view name) const noexcept {

@@ -143,9 +143,7 @@ TFPP_INLINE EvaluatedValue EvaluatedValue::tuple(std::vector<EvaluatedValue> ele
   std::vector<EvaluatedType> types;
   types.reserve(elements.size());
   for (const EvaluatedValue& element : elements) types.push_back(element.type());
-  Items items;
-  items.values = std::move(elements);
-  return with_items(EvaluatedType::tuple(std::move(types)), std::move(items));
+  return with_items(EvaluatedType::tuple(std::move(types)), {.values = std::move(elements)});
 }
 
 namespace detail {
@@ -184,9 +182,7 @@ TFPP_INLINE EvaluatedValue EvaluatedValue::object(std::vector<Member> members) {
 
 TFPP_INLINE EvaluatedValue EvaluatedValue::list(EvaluatedType element,
                                                 std::vector<EvaluatedValue> elements) {
-  Items items;
-  items.values = std::move(elements);
-  return with_items(EvaluatedType::list(std::move(element)), std::move(items));
+  return with_items(EvaluatedType::list(std::move(element)), {.values = std::move(elements)});
 }
 
 TFPP_INLINE EvaluatedValue EvaluatedValue::map(EvaluatedType element, std::vector<Member> members) {
