@@ -31,9 +31,7 @@ struct HclPlaces {
     const bool is_in_header = header_of(document).holds(node);
     const LeanVector<HclPlace>& places = is_in_header ? header : blocks;
     const std::size_t at = (is_in_header ? header_of(document) : tape_of(document)).offset_of(node);
-    const auto after = std::upper_bound(
-        places.begin(), places.end(), at,
-        [](std::size_t sought, const HclPlace& place) { return sought < place.at; });
+    const auto after = std::ranges::upper_bound(places, at, {}, &HclPlace::at);
     return after == places.begin() ? HclPlace() : *(after - 1);
   }
 };

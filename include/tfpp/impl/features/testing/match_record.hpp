@@ -177,8 +177,7 @@ class MatchRecord {
   [[nodiscard]] bool has_captures() const noexcept { return !captures_.empty(); }
   [[nodiscard]] bool matches() const noexcept { return mismatches_.empty(); }
   [[nodiscard]] bool differs() const noexcept {
-    return std::ranges::any_of(mismatches_,
-                               [](const Mismatch& mismatch) { return mismatch.is_certain; });
+    return std::ranges::any_of(mismatches_, &Mismatch::is_certain);
   }
   [[nodiscard]] const std::vector<Mismatch>& mismatches() const noexcept { return mismatches_; }
   [[nodiscard]] const std::string& path() const noexcept { return path_; }

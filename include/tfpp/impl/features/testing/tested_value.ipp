@@ -248,12 +248,6 @@ TFPP_INLINE std::string_view TestedValue::doubt() const noexcept {
   return form_ == Found::unknown ? std::string_view() : doubt_;
 }
 
-inline bool has_expression(ValueRef value) {
-  for (const ValueRef element : value.elements())
-    if (element.is_expression()) return true;
-  return false;
-}
-
 TFPP_INLINE EvaluatedValue TestedValue::partial_text() const {
   if (is_in_plan()) {
     const auto found = marks_->texts.find(value_);
@@ -284,7 +278,8 @@ TFPP_INLINE bool TestedValue::has_known_order() const {
   if (type_.kind() != SchemaType::Kind::set || !value_ || !is_in_plan() || !marks_->is_offline)
     return true;
   const NodeRange<ValueRef> all = value_.elements();
-  return all.size() < 2 || (!all.front().is_compound() && !has_expression(value_));
+  return all.size() < 2 ||
+         (!all.front().is_compound() && std::ranges::none_of(all, &ValueRef::is_expression));
 }
 
 TFPP_INLINE bool TestedValue::is_repeatable() const noexcept {

@@ -5,6 +5,7 @@
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/language/grammar/function_signature.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <string_view>
@@ -78,19 +79,9 @@ inline constexpr std::size_t function_count = sizeof(function_table) / sizeof(Bu
 
 /// Returns the index of a function's row, or `function_count`.
 constexpr std::size_t function_index(std::string_view name) noexcept {
-  std::size_t first = 0;
-  std::size_t end = function_count;
-  while (first < end) {
-    const std::size_t middle = (first + end) / 2;
-    const int order = function_table[middle].name.compare(name);
-    if (order == 0) return middle;
-    if (order < 0) {
-      first = middle + 1;
-    } else {
-      end = middle;
-    }
-  }
-  return function_count;
+  const auto* row = std::ranges::lower_bound(function_table, name, {}, &BuiltInFunction::name);
+  const auto index = static_cast<std::size_t>(row - function_table);
+  return index != function_count && row->name == name ? index : function_count;
 }
 
 /// Returns the row of a function, or null.

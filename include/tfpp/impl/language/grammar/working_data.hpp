@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/language/grammar/backend_settings.hpp>
 
+#include <algorithm>
 #include <string_view>
 
 namespace tfpp::detail {
@@ -17,9 +18,7 @@ inline constexpr std::string_view working_data[] = {default_data_directory, depe
                                                     default_state_file};
 
 constexpr bool is_working_data(std::string_view name) noexcept {
-  for (const std::string_view each : working_data)
-    if (name == each) return true;
-  return false;
+  return std::ranges::contains(working_data, name);
 }
 
 /// Returns whether it is working data other than the state, which a configuration may read.

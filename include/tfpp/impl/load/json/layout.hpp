@@ -92,8 +92,6 @@ class JsonLayout {
   /// Adds the value that starts at `token`, and returns the innermost open container.
   Id add(std::uint32_t token, Id parent);
 
-  [[nodiscard]] std::size_t line_of(std::size_t at) const noexcept;
-
   std::string_view text_;
   PlainArray<JsonToken> tokens_;
   std::vector<Node> nodes_{};

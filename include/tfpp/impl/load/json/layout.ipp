@@ -5,6 +5,7 @@
 #include <tfpp/impl/base/text/json_string.hpp>
 #include <tfpp/impl/load/json/layout.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <string_view>
@@ -48,21 +49,13 @@ TFPP_INLINE bool JsonLayout::is_named(Id id, std::string_view wanted) const {
 }
 
 TFPP_INLINE JsonLayout::Id JsonLayout::at_token(std::uint32_t token) const noexcept {
-  Id from = 0;
-  Id to = size();
-  while (from != to) {
-    const Id middle = from + (to - from) / 2;
-    if (nodes_[middle].token < token) {
-      from = middle + 1;
-    } else {
-      to = middle;
-    }
-  }
-  return from != size() && nodes_[from].token == token ? from : none;
+  const auto found = std::ranges::lower_bound(nodes_, token, {}, &Node::token);
+  if (found == nodes_.end() || found->token != token) return none;
+  return static_cast<Id>(found - nodes_.begin());
 }
 
 TFPP_INLINE std::string_view JsonLayout::indentation(std::size_t at) const noexcept {
-  const std::size_t begin = lines_[line_of(at)];
+  const std::size_t begin = *(std::ranges::upper_bound(lines_, at) - 1);
   std::size_t end = begin;
   while (end < at && (text_[end] == ' ' || text_[end] == '\t')) ++end;
   return slice(begin, end);
@@ -75,9 +68,7 @@ TFPP_INLINE std::string_view JsonLayout::line_end() const noexcept {
 
 TFPP_INLINE JsonLayout::Id JsonLayout::add(std::uint32_t token, Id parent) {
   const Id id = size();
-  Node node;
-  node.token = node.last = token;
-  node.parent = parent;
+  Node node{.token = token, .last = token, .parent = parent};
   if (parent != none) {
     Node& around = nodes_[parent];
     node.previous = around.last_child;
@@ -91,20 +82,6 @@ TFPP_INLINE JsonLayout::Id JsonLayout::add(std::uint32_t token, Id parent) {
   }
   nodes_.push_back(node);
   return is_container(id) ? id : parent;
-}
-
-TFPP_INLINE std::size_t JsonLayout::line_of(std::size_t at) const noexcept {
-  std::size_t from = 0;
-  std::size_t to = lines_.size();
-  while (to - from > 1) {
-    const std::size_t middle = from + (to - from) / 2;
-    if (lines_[middle] <= at) {
-      from = middle;
-    } else {
-      to = middle;
-    }
-  }
-  return from;
 }
 
 }  // namespace tfpp::detail

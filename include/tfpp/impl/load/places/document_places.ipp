@@ -19,13 +19,11 @@ namespace tfpp::detail {
 TFPP_INLINE std::uint32_t entry_around(const Document& document, NodeRef node) {
   const PlainArray<BlockTree::Entry>& entries = tree_of(document).entries();
   if (!tape_of(document).holds(node)) return BlockTree::none;
-  std::uint32_t from = 0;
-  auto to = static_cast<std::uint32_t>(entries.size());
-  while (to - from > 1) {
-    const std::uint32_t middle = from + (to - from) / 2;
-    (block_of(document, middle) <= node ? from : to) = middle;
-  }
-  return from != to && block_of(document, from).contains(node) ? from : BlockTree::none;
+  const auto* after = std::ranges::partition_point(
+      entries, [&](const BlockTree::Entry& entry) { return block_of(document, entry) <= node; });
+  const bool is_inside =
+      after != entries.begin() && block_of(document, *(after - 1)).contains(node);
+  return is_inside ? static_cast<std::uint32_t>(after - 1 - entries.begin()) : BlockTree::none;
 }
 
 TFPP_INLINE bool is_in_header(const Document& document, NodeRef node) noexcept {
@@ -64,20 +62,13 @@ TFPP_INLINE std::uint32_t DocumentPlaces::entry_at(std::size_t offset) const {
                            offset < native_->place(block_of(document_, *(after - 1))).whole.end;
     return is_inside ? static_cast<std::uint32_t>(after - 1 - entries.begin()) : BlockTree::none;
   }
-  std::uint32_t from = 0;
-  auto to = static_cast<std::uint32_t>(entries.size());
-  while (from != to) {
-    const std::uint32_t middle = from + (to - from) / 2;
-    const Id body = layout_.at_token(entries[middle].origin);
-    if (body != JsonLayout::none && layout_.end(body) <= offset) {
-      from = middle + 1;
-    } else {
-      to = middle;
-    }
-  }
-  if (from == entries.size()) return BlockTree::none;
-  const Id body = layout_.at_token(entries[from].origin);
-  return body != JsonLayout::none && layout_.item_begin(body) <= offset ? from : BlockTree::none;
+  const auto* found = std::ranges::partition_point(entries, [&](const BlockTree::Entry& entry) {
+    const Id body = layout_.at_token(entry.origin);
+    return body != JsonLayout::none && layout_.end(body) <= offset;
+  });
+  const Id body = found == entries.end() ? JsonLayout::none : layout_.at_token(found->origin);
+  const bool is_inside = body != JsonLayout::none && layout_.item_begin(body) <= offset;
+  return is_inside ? static_cast<std::uint32_t>(found - entries.begin()) : BlockTree::none;
 }
 
 TFPP_INLINE TextSpan DocumentPlaces::find_native(const HclItems& items, const DocumentPart& part) {
@@ -108,7 +99,7 @@ TFPP_INLINE TextSpan DocumentPlaces::name(Id value) const {
 
 TFPP_INLINE std::optional<TextSpan> DocumentPlaces::find_in_header(const DocumentPart& part) const {
   const Id root = layout_.at_token(0);
-  if (root == JsonLayout::none || !layout_.is_object(root)) return std::nullopt;
+  if (!layout_.is_object(root)) return std::nullopt;
   ArgumentRef around;
   for (const ArgumentRef argument : header_of(document_).items().arguments())
     if (argument.contains(part.node)) around = argument;

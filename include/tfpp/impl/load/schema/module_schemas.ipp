@@ -7,6 +7,7 @@
 #include <tfpp/impl/load/schema/provider_source.hpp>
 #include <tfpp/impl/load/schema/sensitive_search.hpp>
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <string>
@@ -52,9 +53,7 @@ TFPP_INLINE const ProviderSchema* ModuleSchemas::offered(std::string_view local_
 
 TFPP_INLINE const ProviderSchema* ModuleSchemas::provider(std::string_view local_name) const {
   const ProviderSchema* found = offered(local_name);
-  for (const ProviderSchema* other : withheld_)
-    if (other == found) return nullptr;
-  return found;
+  return std::ranges::contains(withheld_, found) ? nullptr : found;
 }
 
 TFPP_INLINE bool ModuleSchemas::rules_out(std::string_view local_name,
