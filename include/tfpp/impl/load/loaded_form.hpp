@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/api/language/grammar/types.hpp>
+#include <tfpp/impl/language/grammar/readings.hpp>
 
 #include <cstdint>
 
@@ -22,24 +23,9 @@ enum class LoadedForm : std::uint8_t {
 };
 
 constexpr LoadedForm loaded_form(grammar::Reading reading) noexcept {
-  using grammar::Reading;
-  switch (reading) {
-    case Reading::expression:
-      return LoadedForm::template_text;
-    case Reading::module_address:
-    case Reading::module_version:
-    case Reading::backend_argument:
-    case Reading::lifecycle_bool:
-    case Reading::mock_data:
-      return LoadedForm::undecided;
-    case Reading::traversal:
-    case Reading::traversal_list:
-    case Reading::native_expression:
-    case Reading::native_expression_list:
-      return LoadedForm::native;
-    default:
-      return LoadedForm::literal;
-  }
+  if (reading == grammar::Reading::expression) return LoadedForm::template_text;
+  if (is_gated(reading)) return LoadedForm::undecided;
+  return is_native(reading) ? LoadedForm::native : LoadedForm::literal;
 }
 
 }  // namespace tfpp::detail

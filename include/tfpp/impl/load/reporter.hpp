@@ -50,9 +50,7 @@ class LoadReporter {
   }
 
   /// Withdraws all but the first `count` findings.
-  TFPP_COLD void truncate(std::size_t count) noexcept {
-    while (findings_.size() > count) findings_.pop_back();
-  }
+  TFPP_COLD void truncate(std::size_t count) noexcept { findings_.truncate(count); }
 
   /// Reports an error in the native syntax inside the string at `token`.
   TFPP_COLD LoadProblem& syntax_error(const Rule& rule, const SyntaxProblem& problem,

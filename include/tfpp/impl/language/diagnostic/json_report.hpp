@@ -30,7 +30,6 @@ class JsonReport {
     start();
     append_string(text);
   }
-  void value(const char* text) { value(std::string_view(text)); }
   void value(std::same_as<bool> auto is_true) {
     start();
     text_ += is_true ? "true" : "false";

@@ -33,12 +33,7 @@ struct ListedNames {
   constexpr void add_names_of(const grammar::BlockType& row) noexcept {
     for (const grammar::Argument& argument : row.arguments) add(argument.name);
     for (const grammar::NestedBlock& nested : row.blocks) add(nested.type->name);
-    for (std::string_view words = row.reserved; !words.empty();) {
-      std::size_t end = 0;
-      while (end < words.size() && words[end] != ' ') ++end;
-      add(words.substr(0, end));
-      words.remove_prefix(end == words.size() ? end : end + 1);
-    }
+    for (std::string_view words = row.reserved; !words.empty();) add(grammar::take_word(words));
   }
 };
 

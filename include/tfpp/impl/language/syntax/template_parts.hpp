@@ -217,10 +217,7 @@ struct TemplateBody {
   /// Creates the node for a whole template. A single literal becomes a plain string. An empty
   /// literal next to a lone interpolation is kept, because it forces conversion to a string.
   constexpr SyntaxIndex finish(SyntaxBuilder& builder, std::size_t begin, std::size_t end) const {
-    if (count == 0) {
-      const SyntaxIndex node = builder.add(SyntaxKind::text, begin, end);
-      return node;
-    }
+    if (count == 0) return builder.add(SyntaxKind::text, begin, end);
     SyntaxIndex first = children.first();
     if (count == 1 && builder[first].kind == SyntaxKind::text) {
       builder[first].begin = static_cast<std::uint32_t>(begin);

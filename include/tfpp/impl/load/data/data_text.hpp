@@ -126,6 +126,16 @@ class DataText final : public DataFile {
   }
   [[nodiscard]] bool has_value() const noexcept { return has_value_; }
 
+  /// Returns the offset of each line. The text must not change afterward.
+  [[nodiscard]] const std::vector<std::size_t>& line_starts() const {
+    if (line_starts_.empty()) {
+      line_starts_.push_back(0);
+      for (std::size_t at = 0; (at = text_.find('\n', at)) != std::string::npos;)
+        line_starts_.push_back(++at);
+    }
+    return line_starts_;
+  }
+
   [[nodiscard]] std::string line_of(std::size_t offset) const {
     return std::to_string(line_number(offset));
   }
@@ -179,7 +189,7 @@ class DataText final : public DataFile {
       if (!found.key) {
         found = each;
       } else {
-        reject(each.key, joined({"line ", line_of(text_offset_of(tape_.offset_of(found.key))),
+        reject(each.key, joined({"line ", std::to_string(line_of_node(found.key)),
                                  " sets this too, as \"", found.key.text(), "\"; keep only one"}));
       }
     }
@@ -285,13 +295,8 @@ class DataText final : public DataFile {
   }
 
   [[nodiscard]] std::size_t line_number(std::size_t offset) const {
-    if (line_starts_.empty()) {
-      line_starts_.push_back(0);
-      for (std::size_t at = 0; at < text_.size(); ++at)
-        if (text_[at] == '\n') line_starts_.push_back(at + 1);
-    }
-    const auto next = std::ranges::upper_bound(line_starts_, offset);
-    return static_cast<std::size_t>(next - line_starts_.begin());
+    const std::vector<std::size_t>& starts = line_starts();
+    return static_cast<std::size_t>(std::ranges::upper_bound(starts, offset) - starts.begin());
   }
 
   void add(std::size_t offset, std::size_t node, std::string_view problem) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/text/csv_records.hpp>
+#include <tfpp/impl/language/hcl/outline.hpp>
 #include <tfpp/impl/load/data/data_builder.hpp>
 
 #include <algorithm>
@@ -156,14 +157,10 @@ class TableData {
   [[nodiscard]] bool is_aligned(const Row& row) const {
     const auto is_filled_up = [](const std::string& cell) { return cell.ends_with("  "); };
     if (std::ranges::any_of(header_row_, is_filled_up)) return true;
-    const auto width = [](const std::string& cell) {
-      return std::ranges::count_if(
-          cell, [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; });
-    };
     // Equal widths alone may be chance.
     bool has_filling = false;
     for (std::size_t i = 0; i + 1 < columns_.size(); ++i) {
-      if (width(row[i]) != width(header_row_[i])) return false;
+      if (column_count(row[i]) != column_count(header_row_[i])) return false;
       has_filling = has_filling || row[i].ends_with(' ') || header_row_[i].ends_with(' ');
     }
     return has_filling;

@@ -23,11 +23,7 @@ class YamlData {
       : file_(file),
         keeps_anchor_keys_(keeps_anchor_keys),
         out_(file),
-        bytes_left_(DataBuilder::most_bytes(file.contents().size())) {
-    const std::string& text = file.contents();
-    for (std::size_t at = 0; (at = text.find('\n', at)) != std::string::npos;)
-      lines_.push_back(++at);
-  }
+        bytes_left_(DataBuilder::most_bytes(file.contents().size())) {}
 
   /// @param is_struct If so, a file of comments alone is an empty mapping. Otherwise it is null.
   void parse(bool is_struct) {
@@ -40,9 +36,7 @@ class YamlData {
       return file_.report_syntax(offset_of(parsed.line),
                                  parsed.problem.empty() ? too_deep() : parsed.problem);
     events_ = std::move(parsed.events);
-    const YamlEvent& first = events_.front();
-    if (is_struct && first.kind == Kind::scalar && first.style == YamlEvent::Style::plain &&
-        first.text.empty() && first.tag.empty())
+    if (is_struct && is_blank(0) && events_.front().tag.empty())
       events_ = {{.kind = Kind::mapping, .line = 1}, {.kind = Kind::end, .line = 1}};
     link_nodes();
     if (file_.has_value()) append(0, 0);
@@ -153,7 +147,7 @@ class YamlData {
     if (is_bare_anchor(node))
       return reject(node,
                     "an anchor has no value; if it is a text that starts with &, put it in quotes");
-    if (is_lost_in_comment(events_[node]))
+    if (is_blank(node) && is_lost_in_comment(events_[node]))
       return reject(node,
                     "# starts a comment, so there is no value; put the text in quotes, or add a "
                     "space after #");
@@ -206,8 +200,6 @@ class YamlData {
 
   /// Returns whether a value is empty because it starts with `#`, as in `color: #fff`.
   [[nodiscard]] bool is_lost_in_comment(const YamlEvent& event) const {
-    if (event.kind != Kind::scalar || event.style != YamlEvent::Style::plain || !event.text.empty())
-      return false;
     const std::string_view line = start_of_line(event.line);
     const std::size_t mark = line.find(" #");
     if (mark == std::string_view::npos || mark + 2 == line.size() || line[mark + 2] == ' ')
@@ -369,8 +361,7 @@ class YamlData {
   bool keeps_anchor_keys_;
   DataBuilder out_;
   std::uint64_t bytes_left_;
-  /// The offset of each line.
-  std::vector<std::size_t> lines_{0};
+  const std::vector<std::size_t>& lines_ = file_.line_starts();
   std::vector<YamlEvent> events_{};
   std::vector<Links> links_{};
 };

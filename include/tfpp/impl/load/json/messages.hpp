@@ -81,6 +81,11 @@ inline std::string remedy_for_stray(std::string_view text, std::size_t at) {
   return {};
 }
 
+/// Like the overload above, for a lexeme. Only an invalid one needs an explanation.
+inline std::string remedy_for_stray(std::string_view text, const Lexeme& found) {
+  return found.type == LexemeType::invalid ? remedy_for_stray(text, found.begin) : std::string();
+}
+
 /// Describes a lexeme, to complete the phrase "but found ...".
 inline std::string describe(std::string_view text, const Lexeme& lexeme) {
   const std::string_view word = text.substr(lexeme.begin, lexeme.end - lexeme.begin);
@@ -103,8 +108,7 @@ inline std::string describe(std::string_view text, const Lexeme& lexeme) {
 /// Explains a lexeme that appears instead of a comma or a closing bracket.
 inline std::string remedy_for_missing_comma(std::string_view text, const Lexeme& found,
                                             std::string_view between, std::string_view closer) {
-  std::string stray;
-  if (found.type == LexemeType::invalid) stray = remedy_for_stray(text, found.begin);
+  std::string stray = remedy_for_stray(text, found);
   if (stray == no_comments) return stray;
   std::string out = joined({"Expected a comma between ", between, ", or ", closer,
                             " after the last one, but found ", describe(text, found), "."});
@@ -113,9 +117,7 @@ inline std::string remedy_for_missing_comma(std::string_view text, const Lexeme&
 }
 
 inline std::string remedy_for_start(std::string_view text, const Lexeme& found, bool is_name) {
-  if (found.type == LexemeType::invalid) {
-    if (std::string stray = remedy_for_stray(text, found.begin); !stray.empty()) return stray;
-  }
+  if (std::string stray = remedy_for_stray(text, found); !stray.empty()) return stray;
   if (is_name)
     return joined(
         {"Expected a property name in double quotes, but found ", describe(text, found), "."});

@@ -18,8 +18,7 @@ class SavedOutput {
  public:
   explicit SavedOutput(std::string_view bytes) : text_(text::as_utf8(bytes, storage_)) {
     const std::size_t first = text_.find_first_not_of(blank);
-    is_empty_ = first == std::string_view::npos;
-    if (is_empty_ || text_[first] == '{') return;
+    if (first == std::string_view::npos || text_[first] == '{') return;
     const std::size_t line = (std::min)(text_.find("\n{", first), text_.find("\r{", first));
     has_object_ = line != std::string_view::npos;
     if (has_object_) start_ = line + 1;
@@ -37,14 +36,15 @@ class SavedOutput {
   /// Explains why `json()` did not parse, if the cause is around the object and not in it.
   /// Otherwise returns an empty string. It quotes nothing, because the text may hold secrets.
   [[nodiscard]] std::string explanation() const {
-    if (is_empty_)
+    const std::size_t first = text_.find_first_not_of(blank);
+    if (first == std::string_view::npos)
       return "The text is empty. The command that should have written it may have failed.";
     if (text_.starts_with("PK\3\4"))
       return "This is a saved plan, not JSON. Convert it with terraform show -json.";
     if (text_.contains('\0'))
       return "The text has zero bytes, as UTF-16 without a byte order mark does. Save it as UTF-8.";
     if (!has_object_) {
-      if (text_[text_.find_first_not_of(blank)] == '[') return {};
+      if (text_[first] == '[') return {};
       return "Expected a line that starts a JSON object, but did not find one. Run the command "
              "with -json, and remove any text before the object.";
     }
@@ -79,7 +79,6 @@ class SavedOutput {
   std::string storage_{};
   std::string_view text_;
   std::size_t start_ = 0;
-  bool is_empty_ = false;
   bool has_object_ = true;
 };
 

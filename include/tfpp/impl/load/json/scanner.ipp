@@ -10,6 +10,7 @@
 #include <tfpp/impl/load/json/number.hpp>
 #include <tfpp/impl/load/json/scanner.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <limits>
@@ -65,25 +66,21 @@ class JsonScanner {
     bool has_name = false;
   };
 
-  void report(std::size_t begin, std::size_t end, std::size_t mistake, std::string_view summary,
-              std::string detail, Cause cause = Cause::none) {
+  /// @param mistake the offset of the mistake, if that is not at `place`
+  void report(const Lexeme& place, std::string_view summary, std::string detail,
+              Cause cause = Cause::none, std::optional<std::size_t> mistake = {}) {
     if (scan_.problems.size() == max_json_problems) return;
-    const std::size_t size = text_.size();
     scan_.problems.push_back({{rules::json_syntax, summary, std::move(detail)},
-                              begin < size ? begin : size,
-                              end < size ? end : size,
-                              mistake});
+                              (std::min)(place.begin, text_.size()),
+                              (std::min)(place.end, text_.size()),
+                              mistake.value_or(place.begin)});
     scan_.problems.back().cause = cause;
   }
-  void report(const Lexeme& place, std::string_view summary, std::string detail,
-              Cause cause = Cause::none) {
-    report(place.begin, place.end, place.begin, summary, std::move(detail), cause);
-  }
+
   /// Reports an error at the lexeme where parsing resumes, as Terraform does.
   void report_after(const Lexeme& mistake, std::string_view summary, std::string detail,
                     Cause cause = Cause::none) {
-    const Lexeme& next = lexer_.peek();
-    report(next.begin, next.end, mistake.begin, summary, std::move(detail), cause);
+    report(lexer_.peek(), summary, std::move(detail), cause, mistake.begin);
   }
 
   void add_token(JsonTokenType type, std::size_t begin, std::size_t end) {
@@ -104,8 +101,7 @@ class JsonScanner {
     switch (lexeme.type) {
       case LexemeType::brace_open:
       case LexemeType::bracket_open:
-        open(lexer_.read());
-        return;
+        return open(lexer_.read());
       case LexemeType::string:
         return read_string(lexer_.read(), is_name);
       case LexemeType::number:
@@ -149,8 +145,8 @@ class JsonScanner {
     // Terraform points just after the offending byte.
     const std::size_t cause = lexeme.begin + spelling.at;
     const std::size_t begin = spelling.error == StringError::unclosed ? cause : cause + 1;
-    report(begin, begin + 1, cause, "Invalid JSON string",
-           remedy_for_string(word(lexeme), spelling));
+    report({lexeme.type, begin, begin + 1}, "Invalid JSON string",
+           remedy_for_string(word(lexeme), spelling), Cause::none, cause);
     value_ = Value{ValueType::invalid, lexeme};
   }
 
@@ -244,8 +240,7 @@ class JsonScanner {
              "JSON separates a name from its value with a colon, not an equals sign.",
              Cause::missing_colon);
     } else {
-      const std::string stray =
-          colon.type == LexemeType::invalid ? remedy_for_stray(text_, colon.begin) : std::string();
+      const std::string stray = remedy_for_stray(text_, colon);
       report(colon, "Missing property value colon",
              !stray.empty() ? stray
                             : joined({"Expected a colon after the property name, but found ",
@@ -328,9 +323,7 @@ class JsonScanner {
   }
 
   [[nodiscard]] std::string remedy_for_extra(const Lexeme& found) const {
-    if (found.type == LexemeType::invalid) {
-      if (std::string stray = remedy_for_stray(text_, found.begin); !stray.empty()) return stray;
-    }
+    if (std::string stray = remedy_for_stray(text_, found); !stray.empty()) return stray;
     return "Remove the extra data, or put several objects into an array, [...].";
   }
 

@@ -9,6 +9,7 @@
 #include <tfpp/impl/load/json/lexer.hpp>
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -65,8 +66,7 @@ class SourceText {
   std::string_view text_;
   Syntax syntax_;
   /// Made for the first snippet.
-  mutable ExcerptScreen screen_{{}, false};
-  mutable bool has_screen_ = false;
+  mutable std::optional<ExcerptScreen> screen_{};
   PlainArray<Cursor> marks_{};
 };
 

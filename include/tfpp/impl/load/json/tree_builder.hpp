@@ -41,10 +41,10 @@ class BoostJsonBuilder final : public ValueSink {
     add([&] {
       if (std::int64_t integer = 0; read(digits, integer)) return stack_.push_int64(integer);
       if (std::uint64_t large = 0; read(digits, large)) return stack_.push_uint64(large);
-      double real = 0;
-      if (!read(digits, real))
+      const std::optional<double> real = detail::text::nearest_double(digits);
+      if (!real)
         fail({"the number ", digits, " does not fit a double, so Boost.JSON cannot store it"});
-      stack_.push_double(real);
+      stack_.push_double(*real);
     });
   }
   void text(std::string_view value, bool is_raw) override {
@@ -96,11 +96,6 @@ class BoostJsonBuilder final : public ValueSink {
     const char* end = digits.data() + digits.size();
     const auto [stop, error] = std::from_chars(digits.data(), end, value);
     return error == std::errc() && stop == end;
-  }
-  static bool read(std::string_view digits, double& value) {
-    const std::optional<double> nearest = detail::text::nearest_double(digits);
-    value = nearest.value_or(0);
-    return nearest.has_value();
   }
   boost::json::value_stack stack_{};
   /// The number of values added so far to each open list or object.

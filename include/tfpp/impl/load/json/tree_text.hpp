@@ -12,6 +12,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <utility>
 
 /// Converts between the text of a document and a Boost.JSON tree.
 namespace tfpp::detail {
@@ -83,9 +84,7 @@ class TreeHandler {
   }
   std::string completed(Text end) {
     keep(end);
-    std::string whole;
-    whole.swap(parts_);
-    return whole;
+    return std::exchange(parts_, {});
   }
 
   BoostJsonBuilder builder_{};

@@ -91,7 +91,7 @@ TFPP_INLINE bool BuiltLines::has_line(ItemRef item) {
 TFPP_INLINE ItemRef BuiltLines::descend(BlockRef block, Id& value, std::size_t offset) const {
   const JsonLayout& layout = places_.layout();
   // A body that is written in several parts does not list its blocks in order.
-  if (value == JsonLayout::none || !layout.is_object(value)) return {};
+  if (!layout.is_object(value)) return {};
   const Id property = child_at(value, offset);
   if (property == JsonLayout::none) return {};
   std::vector<ItemRef> candidates;
@@ -103,7 +103,6 @@ TFPP_INLINE ItemRef BuiltLines::descend(BlockRef block, Id& value, std::size_t o
 
 TFPP_INLINE ItemRef BuiltLines::descend_native(BlockRef block, BlockRef& loaded,
                                                std::size_t offset) const {
-  if (!places_.native()) return {};
   const std::vector<ItemRef> path = places_.native()->path_to(loaded, offset);
   if (path.empty()) return {};
   const BlockRef sought = path[0].as_block();

@@ -22,8 +22,7 @@ struct ItemPlace {
 using BodyItems = std::vector<ItemRef>;
 
 /// Leaves out the comments, which `JsonReading` may have moved away from their property.
-BodyItems items_of(Items items);
-inline BodyItems items_of(BlockRef block) { return items_of(block.items()); }
+BodyItems items_of(BlockRef block);
 
 /// Walks a body and its JSON in parallel, pairing each item with the value it was loaded from.
 /// Skips properties that produced no item, such as a null block.

@@ -11,9 +11,9 @@
 
 namespace tfpp::detail {
 
-TFPP_INLINE BodyItems items_of(Items items) {
+TFPP_INLINE BodyItems items_of(BlockRef block) {
   BodyItems out;
-  for (const ItemRef item : items)
+  for (const ItemRef item : block.items())
     if (!item.as_comment()) out.push_back(item);
   return out;
 }

@@ -21,10 +21,7 @@ TFPP_INLINE std::string Address::text() const {
 
 TFPP_INLINE std::string_view Address::prefix() const noexcept {
   if (kind == AddressKind::resource && detail::find_address_root(type) == nullptr) return "";
-  for (const detail::AddressRoot& root : detail::address_roots) {
-    if (root.kind == kind) return root.word;
-  }
-  return "";
+  return detail::root_word(kind);
 }
 
 }  // namespace tfpp
