@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/empty.hpp>
 #include <tfpp/impl/base/glob.hpp>
 
 #include <functional>
@@ -27,7 +28,7 @@ class NameIndex {
 
   [[nodiscard]] const Names& names_of(std::string_view type) const {
     const auto found = by_type_.find(type);
-    return found == by_type_.end() ? none_ : found->second;
+    return found == by_type_.end() ? lasting_empty<Names>() : found->second;
   }
 
   /// Returns the type of a block whose name matches `pattern`, or an empty view. Linear.
@@ -40,7 +41,6 @@ class NameIndex {
 
  private:
   std::map<std::string, Names, std::less<>> by_type_{};
-  Names none_{};
 };
 
 }  // namespace tfpp::detail

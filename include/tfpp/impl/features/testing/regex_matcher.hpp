@@ -30,13 +30,8 @@ class RegexRule final : public MatcherRule {
   [[nodiscard]] Wanted wanted() const override { return Wanted::text; }
   void match(const TestedValue& place, MatchRecord& record) const override {
     try {
-      if (place.form() == Found::text) {
-        match_text(place, record);
-      } else if (place.is_expression() && !place.is_in_plan()) {
-        match_expression(place, record);
-      } else {
-        match_unknown(place, record);
-      }
+      if (place.form() == Found::text) return match_text(place, record);
+      match_unknown(place, record);
     } catch (const std::runtime_error& error) {
       record.doubt(description(),
                    joined({"a string that exceeds the regex engine's limits: ", error.what()}));
@@ -64,17 +59,11 @@ class RegexRule final : public MatcherRule {
   void match_unknown(const TestedValue& place, MatchRecord& record) const {
     const std::optional<OpenText> known = place.open_text();
     if (known && matches_any_result(*known)) return;
-    if (known && rules_out_start(known->pieces.front()))
+    const bool has_source = place.is_expression() && !place.is_in_plan();
+    if (has_source && (asks_about_source() || spells_out(place)) && is_in(source_of(place))) return;
+    if ((has_source && asks_about_source()) || (known && rules_out_start(known->pieces.front())))
       return record.fail(description(), place.text_with_pieces());
-    record.doubt(description(), place.wording());
-  }
-
-  void match_expression(const TestedValue& place, MatchRecord& record) const {
-    const std::optional<OpenText> known = place.open_text();
-    if (known && matches_any_result(*known)) return;
-    if ((asks_about_source() || spells_out(place)) && is_in(source_of(place))) return;
-    if (asks_about_source() || (known && rules_out_start(known->pieces.front())))
-      return record.fail(description(), place.wording());
+    if (!has_source) return record.doubt(description(), place.wording());
     record.doubt(description(), place, "its value is unknown; test a plan, or use source_text");
   }
 
