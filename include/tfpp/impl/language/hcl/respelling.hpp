@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/text/escape.hpp>
+#include <tfpp/impl/base/text/replaced_spans.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/impl/language/hcl/body_parser.hpp>
 
@@ -16,14 +17,15 @@ namespace tfpp::detail {
 /// unquoted labels, `"${x}"` around a whole value, and the types of Terraform 0.11.
 class Respelling {
  public:
-  explicit Respelling(std::string_view text) noexcept : text_(text) {}
+  explicit Respelling(std::string_view text) noexcept : text_(text), out_(text) {}
 
   void open_block(const HclBlockHead& head) {
     if (depth_++ == 0) top_ = grammar::find_block(grammar::module_file, head.type.in(text_));
     if (head.labels.empty()) return;
-    skip({head.type.end, head.labels.back().span.end});
+    std::string labels;
     for (const HclBlockHead::Label& label : head.labels)
-      text::append_quoted(out_, label.text.text());
+      text::append_quoted(labels, label.text.text());
+    out_.replace(head.type.end, head.labels.back().span.end, labels);
   }
   void close_block(std::size_t /*end*/) noexcept { --depth_; }
 
@@ -34,22 +36,18 @@ class Respelling {
         depth_ == 1 && top_ == grammar::variable_block &&
         grammar::reading_of(*top_, argument.name.in(text_)) == grammar::Reading::type_expression;
     if (is_type) {
-      skip(span);
-      out_ += modern_type(span.in(text_));
+      out_.replace(span.begin, span.end, modern_type(span.in(text_)));
     } else if (span.in(text_).starts_with("\"${")) {
       unwrap(span);
     }
   }
 
   /// Returns the whole text with its replacements.
-  [[nodiscard]] std::string take() && { return std::move(out_.append(text_.substr(done_))); }
-
- private:
-  /// Copies the text before `span`, and leaves the span itself out.
-  void skip(TextSpan span) {
-    out_ += TextSpan{std::exchange(done_, span.end), span.begin}.in(text_);
+  [[nodiscard]] std::string take() && {
+    return std::move(out_).result().value_or(std::string(text_));
   }
 
+ private:
   void unwrap(TextSpan span) {
     const std::string_view value = span.in(text_);
     Lexer lexer(value, Lexer::Start::expression);
@@ -77,8 +75,7 @@ class Respelling {
         needs_parentheses ? joined({"(", expression, ")"}) : std::string(expression);
     // In these rare cases, `terraform fmt` breaks the file.
     if (!stays_one_value(result, text_.substr(span.end)) || last.type == TokenType::literal) return;
-    skip(span);
-    out_ += result;
+    out_.replace(span.begin, span.end, result);
   }
 
   /// @param at the end of the last token
@@ -105,8 +102,7 @@ class Respelling {
   }
 
   std::string_view text_;
-  std::string out_{};
-  std::size_t done_ = 0;
+  text::ReplacedSpans out_;
   std::size_t depth_ = 0;
   /// The row of the enclosing top-level block, or null.
   const grammar::BlockType* top_ = nullptr;

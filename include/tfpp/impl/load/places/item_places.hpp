@@ -49,6 +49,16 @@ class BodyPlaces {
       f(child);
   }
 
+  /// Calls `f` with `value` if it is an object, or with each object in it if it is an array.
+  template <class F>
+  void for_each_object(Id value, const F& f) {
+    if (layout_.is_object(value)) return f(value);
+    if (!layout_.is_array(value)) return;
+    for_each_child(value, [&](Id element) {
+      if (layout_.is_object(element)) f(element);
+    });
+  }
+
   /// Returns the next item to locate, or a null cursor.
   [[nodiscard]] ItemRef next_item() const noexcept {
     if (is_complete()) return {};

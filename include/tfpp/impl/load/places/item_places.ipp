@@ -20,13 +20,7 @@ TFPP_INLINE BodyItems items_of(BlockRef block) {
 
 TFPP_INLINE BodyPlaces::BodyPlaces(const JsonLayout& layout, Id body, const BodyItems& items)
     : layout_(layout), items_(items), body_(body) {
-  if (layout.is_object(body)) {
-    parts_.push_back(body);
-  } else if (layout.is_array(body)) {
-    for_each_child(body, [this](Id part) {
-      if (layout_.is_object(part)) parts_.push_back(part);
-    });
-  }
+  for_each_object(body, [this](Id part) { parts_.push_back(part); });
   places_.reserve(items.size());
   for (const Id part : parts_) for_each_child(part, [this](Id member) { take_property(member); });
 }
@@ -46,13 +40,8 @@ TFPP_INLINE void BodyPlaces::take_property(Id member) {
 
 TFPP_INLINE void BodyPlaces::take_blocks(Id value, std::size_t labels, std::string_view type) {
   if (labels != 0) {
-    const auto take_labels = [&](Id object) {
+    return for_each_object(value, [&](Id object) {
       for_each_child(object, [&](Id label) { take_blocks(label, labels - 1, type); });
-    };
-    if (layout_.is_object(value)) return take_labels(value);
-    if (!layout_.is_array(value)) return;
-    return for_each_child(value, [&](Id element) {
-      if (layout_.is_object(element)) take_labels(element);
     });
   }
   if (layout_.is_object(value)) return take_block(value, type);
