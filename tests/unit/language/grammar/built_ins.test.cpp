@@ -19,8 +19,6 @@ BOOST_AUTO_TEST_CASE(finds_a_resource_by_block_and_type) {
 BOOST_AUTO_TEST_CASE(classifies_special_functions) {
   BOOST_TEST(is_impure_function("uuid"));
   BOOST_TEST(!is_impure_function("uuidv5"));
-  BOOST_TEST(catches_errors("try"));
-  BOOST_TEST(!catches_errors("coalesce"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -37,13 +37,12 @@ BOOST_AUTO_TEST_CASE(the_table_is_sorted_and_only_newer_functions_lack_a_signatu
                             [](const auto& a, const auto& b) { return a.name < b.name; }));
 }
 
-// These predicates cannot read the table, because <tfpp/tfpp.hpp> reaches them.
+// This predicate cannot read the table, because <tfpp/tfpp.hpp> reaches it.
 BOOST_AUTO_TEST_CASE(the_public_predicates_agree_with_the_table) {
   namespace grammar = tfpp::grammar;
   for (const BuiltInFunction& function : function_table) {
     const FunctionTraits traits = function_traits(function.name);
     BOOST_TEST(tfpp::detail::is_impure_function(function.name) == traits.is_impure, function.name);
-    BOOST_TEST(tfpp::detail::catches_errors(function.name) == traits.catches_errors, function.name);
   }
 }
 

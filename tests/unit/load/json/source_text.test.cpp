@@ -16,7 +16,7 @@ BOOST_AUTO_TEST_SUITE(json_source_text)
 
 BOOST_AUTO_TEST_CASE(converts_offsets_to_lines_and_columns) {
   const SourceText text("main.tf.json", "{\n  \"a\": 1,\r\n\t\"b\": 2\n}");
-  BOOST_TEST(text.name() == "main.tf.json");
+  BOOST_TEST(text.range(0, 0).file == "main.tf.json");
   BOOST_TEST(text.position(0) == (SourcePosition{0, 1, 1}));
   BOOST_TEST(text.position(1) == (SourcePosition{1, 1, 2}));
   BOOST_TEST(text.position(2) == (SourcePosition{2, 2, 1}));

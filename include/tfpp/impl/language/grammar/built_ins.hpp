@@ -69,9 +69,4 @@ inline constexpr BuiltInResource built_in_resources[] = {
   return grammar::has_word("bcrypt timestamp uuid", name);
 }
 
-/// Returns whether a function suppresses the errors in its arguments.
-[[nodiscard]] constexpr bool catches_errors(std::string_view name) noexcept {
-  return grammar::has_word("try can", name);
-}
-
 }  // namespace tfpp::detail

@@ -22,7 +22,6 @@ class SourceText {
   /// @param name The file name, or empty if the text did not come from a file.
   SourceText(std::string name, std::string_view text, Syntax syntax = Syntax::json);
 
-  [[nodiscard]] const std::string& name() const noexcept { return name_; }
   [[nodiscard]] std::string_view text() const noexcept { return text_; }
 
   /// Returns the position of a byte, clamped to the end of the text. A byte inside a character gets
