@@ -126,7 +126,8 @@ class ValueSpeller {
       const auto byte = static_cast<unsigned char>(content[i]);
       const auto next = static_cast<unsigned char>(i + 1 < content.size() ? content[i + 1] : '\0');
       if (byte == 0xC2 && (next <= 0xA0 || next == 0xAD)) {
-        all_ += "\\u00" + text::to_hex(content.substr(++i, 1));
+        all_ += "\\u00" + text::to_hex(std::string(1, static_cast<char>(next)));
+        ++i;
       } else if (byte >= ' ' && byte != '"' && byte != '\\' && byte != 0x7F) {
         all_ += content[i];
       } else if (const std::size_t at = special.find(content[i]); at != std::string_view::npos) {

@@ -198,7 +198,7 @@ class YamlData {
     return start.substr(0, start.find('\n'));
   }
 
-  /// Returns whether a value is empty because it starts with `#`, as in `color: #fff`.
+  /// Returns whether a blank value is so because it starts with `#`, as in `color: #fff`.
   [[nodiscard]] bool is_lost_in_comment(const YamlEvent& event) const {
     const std::string_view line = start_of_line(event.line);
     const std::size_t mark = line.find(" #");
