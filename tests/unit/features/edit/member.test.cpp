@@ -206,6 +206,19 @@ BOOST_AUTO_TEST_CASE(only_a_single_nested_block_needs_no_index) {
   BOOST_TEST(items(web) == R"({"b":[{"c":{"d":2}},{"//":"a: why","a":4}]})");
 }
 
+BOOST_AUTO_TEST_CASE(removing_one_of_several_json_blocks_needs_an_index) {
+  Resource web = load(R"({"resource":{"test_thing":{"x":
+                           {"rule":[{"a":1},{"a":2,"in":[{"b":1},{"b":2}]}]}}}})")
+                     ->at("test_thing.x")
+                     .copy<Resource>();
+  const std::string before = items(web);
+  for (const char* path : {"rule", "rule[1].in"})
+    BOOST_TEST(message_of([&] { web.set_in(path, std::nullopt); }).contains("an index below 2"));
+  BOOST_TEST(items(web) == before);
+  BOOST_TEST(items(web.set_in("rule[1]", std::nullopt)) == R"({"rule":[{"a":1}]})");
+  BOOST_TEST(items(web.set_in("rule", std::nullopt)) == "{}");
+}
+
 BOOST_AUTO_TEST_CASE(a_key_with_dots_needs_brackets) {
   const Object parameters{{"field.delim", ","}, {"a.b.c", {{"d", 1}}}};
   Resource table = thing().set("parameters", parameters).block("serde", {{"in", parameters}});

@@ -104,18 +104,23 @@ class ArgumentPath {
     steps_.push_back(step);
   }
 
+  /// Returns whether the new value suits one block, but the last name stands for several.
+  [[nodiscard]] bool would_lose_blocks() const {
+    const bool has_several = meaning_.blocks.size() > 1;
+    if (!given_.is_absent())
+      return selected_ && is_whole_block() && (meaning_.generator || has_several);
+    const bool are_blocks =
+        was_built_as_blocks_ ||
+        (!is_attribute_ && selected_ && likeness_of(selected_) != BlockLikeness::impossible);
+    return meaning_.generator || (has_several && are_blocks);
+  }
+
   void adapt_value() {
-    if (!is_whole_block()) return;
     const bool ends_with_name = !steps_.back().is_index && !has_skipped_index_;
-    if (given_.is_absent()) {
-      const bool has_several =
-          meaning_.generator || (was_built_as_blocks_ && meaning_.blocks.size() > 1);
-      if (ends_with_name && has_several)
-        fail_without_index(path_, steps_.back().name, meaning_, position_);
-      return adapt_removal();
-    }
-    if (ends_with_name && selected_ && (meaning_.generator || meaning_.blocks.size() > 1))
+    if (ends_with_name && would_lose_blocks())
       fail_without_index(path_, steps_.back().name, meaning_, position_);
+    if (given_.is_absent()) return adapt_removal();
+    if (!is_whole_block()) return;
     if (ends_with_name && is_attribute_ && is_at_one_block() && selected_.is_list())
       enter({.is_index = true});
     if (selected_) adapt_object(Value(given_));
