@@ -44,6 +44,20 @@ BOOST_AUTO_TEST_CASE(quotes_other_broken_files_without_the_values_that_leave_the
   BOOST_TEST(shown("module A {\n pin = X Y\n}\nlocals {\n a = \"Z\n b = B C\n}\n") == "ABC");
 }
 
+BOOST_AUTO_TEST_CASE(quotes_no_line_whose_comment_names_a_credential) {
+  const auto is_quoted = [](const char* line) {
+    Diagnostic diagnostic;
+    diagnostic.snippet = line;
+    detail::screen_excerpt(diagnostic);
+    return !diagnostic.snippet.empty();
+  };
+  BOOST_TEST(!is_quoted("a = lower(var.b /* password = X */)"));
+  BOOST_TEST(!is_quoted("  var.b, # the token was X"));
+  BOOST_TEST(!is_quoted("  var.b, // api_key: X"));
+  BOOST_TEST(is_quoted("a = lower(var.b /* a name */)"));
+  BOOST_TEST(is_quoted("a = lower(var.token) # a name"));
+}
+
 BOOST_AUTO_TEST_CASE(removes_secret_excerpts_that_terraform_reports) {
   const std::string source =
       "variable a {\n default = [\n  1,\n ]\n sensitive = true\n}\nlocals {\n b = 2\n}\n";

@@ -15,10 +15,17 @@
 
 namespace tfpp::detail {
 
+/// Returns whether a comment on `line` may name a credential. A comment inside an expression is no
+/// item of the document, so only its text can show that.
+inline bool has_secret_comment(std::string_view line) {
+  const std::size_t start = (std::min)({line.find('#'), line.find("/*"), line.find("// ")});
+  return start != std::string_view::npos && mentions_secret(line.substr(start));
+}
+
 TFPP_INLINE void screen_excerpt(Diagnostic& diagnostic, bool is_secret) {
   diagnostic.detail = without_passwords(diagnostic.detail);
   if (!is_secret && !holds_values(file_kind(diagnostic.range.file)) &&
-      password_in_url(diagnostic.snippet).empty())
+      password_in_url(diagnostic.snippet).empty() && !has_secret_comment(diagnostic.snippet))
     return;
   diagnostic.snippet.clear();
   diagnostic.snippet_offset = 0;
