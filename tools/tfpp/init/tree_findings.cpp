@@ -14,7 +14,6 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <list>
 #include <memory>
 #include <optional>
 #include <source_location>
@@ -132,13 +131,12 @@ bool may_be_generated_by_terragrunt(const tfpp::Diagnostic& finding) {
 }  // namespace
 
 std::set<std::string> roots_with_one_backend(const ConvertedTree& converted) {
-  std::list<tfpp::detail::FolderContent> roots;
   std::vector<tfpp::detail::RootBackend> backends;
   for (const auto& [path, folder] : converted.folders) {
     if (folder.role != FolderRole::root || folder.converted.empty()) continue;
-    tfpp::detail::FolderContent& root = roots.emplace_back(tfpp::detail::FolderContent{path});
+    tfpp::detail::FolderContent root{path};
     root.documents.emplace("main.tf", folder.versions.back().partial());
-    backends.emplace_back(root, std::nullopt);
+    backends.emplace_back(std::move(root), std::nullopt);
   }
   std::set<std::string> out;
   const tfpp::detail::SharedStates shared(locations_of(backends, {}));

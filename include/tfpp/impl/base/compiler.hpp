@@ -80,8 +80,8 @@
 
 #ifdef __clang__
 /// Marks a parameter, or `*this`, that the return value refers to. Clang warns if the result
-/// outlives it. Repeat it on a definition outside the class. Do not mark a result that can outlive
-/// the object, because the object is a handle or shares its data with its copies.
+/// outlives it. Do not mark a result that can outlive the object, because the object is a handle
+/// or shares its data with its copies.
 #define TFPP_LIFETIMEBOUND [[clang::lifetimebound]]
 /// Declares a member that cannot be called, not even for a type trait, and puts `remedy` on the
 /// first line of the error. Clang prints nothing about a deleted function there, and the traits of

@@ -24,7 +24,7 @@ TFPP_INLINE EvaluatedValue EvaluatedValue::count(std::size_t value) {
 
 TFPP_INLINE bool EvaluatedValue::as_bool() const { return std::get<bool>(data_); }
 
-TFPP_INLINE const EvaluatedNumber& EvaluatedValue::as_number() const TFPP_LIFETIMEBOUND {
+TFPP_INLINE const EvaluatedNumber& EvaluatedValue::as_number() const {
   return std::get<EvaluatedNumber>(data_);
 }
 
@@ -71,16 +71,15 @@ TFPP_INLINE const EvaluatedValue* EvaluatedValue::content(
   return held == nullptr || (kind && (*held)->kind != *kind) ? nullptr : &(*held)->content;
 }
 
-TFPP_INLINE const EvaluatedValue* EvaluatedValue::known_content() const noexcept
-    TFPP_LIFETIMEBOUND {
+TFPP_INLINE const EvaluatedValue* EvaluatedValue::known_content() const noexcept {
   return content(Content::elements) == nullptr ? content() : nullptr;
 }
 
-TFPP_INLINE const EvaluatedValue* EvaluatedValue::json_content() const noexcept TFPP_LIFETIMEBOUND {
+TFPP_INLINE const EvaluatedValue* EvaluatedValue::json_content() const noexcept {
   return content(Content::json);
 }
 
-TFPP_INLINE const EvaluatedValue* EvaluatedValue::text_parts() const noexcept TFPP_LIFETIMEBOUND {
+TFPP_INLINE const EvaluatedValue* EvaluatedValue::text_parts() const noexcept {
   return content(Content::text_parts);
 }
 

@@ -107,7 +107,7 @@ TFPP_INLINE std::string_view BodyStore::referred_label(int index) const {
   return node().label(static_cast<std::size_t>(index));
 }
 
-TFPP_INLINE std::string_view BodyStore::label(int index) const noexcept TFPP_LIFETIMEBOUND {
+TFPP_INLINE std::string_view BodyStore::label(int index) const noexcept {
   return is_block() ? tape().lasting_head().label(static_cast<std::size_t>(index))
                     : std::string_view();
 }

@@ -29,7 +29,7 @@ TFPP_INLINE bool holds_expression(ValueRef value) noexcept {
   return value.is_expression();
 }
 
-TFPP_INLINE std::string_view StoredValue::text() const noexcept TFPP_LIFETIMEBOUND {
+TFPP_INLINE std::string_view StoredValue::text() const noexcept {
   const ValueKind k = kind();
   return k == ValueKind::text || k == ValueKind::number || k == ValueKind::expression
              ? node().text()

@@ -85,7 +85,7 @@ TFPP_INLINE detail::Unfit Matcher::misfit(const detail::Shape& shape) const {
   return problem || rule_ == nullptr ? problem : rule_->misfit(shape);
 }
 
-TFPP_INLINE Matcher& Matcher::inherit_error(const Matcher& part) TFPP_LIFETIMEBOUND {
+TFPP_INLINE Matcher& Matcher::inherit_error(const Matcher& part) {
   if (error_.empty()) error_ = part.error_;
   return *this;
 }

@@ -16,8 +16,7 @@
 
 namespace tfpp {
 
-TFPP_INLINE const ProviderSchema* Schemas::find_provider(std::string_view source) const
-    TFPP_LIFETIMEBOUND {
+TFPP_INLINE const ProviderSchema* Schemas::find_provider(std::string_view source) const {
   alive_.check();
   const std::string wanted = detail::ProviderSource::parse(source).short_text();
   const auto found = position_of(wanted);

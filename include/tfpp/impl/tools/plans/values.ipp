@@ -46,15 +46,14 @@ TFPP_INLINE std::string line_of(const ResourceChange& change) {
 
 }  // namespace detail
 
-TFPP_INLINE const StateResource* State::find(std::string_view address) const noexcept
-    TFPP_LIFETIMEBOUND {
+TFPP_INLINE const StateResource* State::find(std::string_view address) const noexcept {
   for (const StateResource& resource : resources) {
     if (resource.address == address && resource.deposed.empty()) return &resource;
   }
   return nullptr;
 }
 
-TFPP_INLINE const ResourceChange* Plan::find(std::string_view address) const TFPP_LIFETIMEBOUND {
+TFPP_INLINE const ResourceChange* Plan::find(std::string_view address) const {
   const ResourceChange* found = nullptr;
   for (const ResourceChange& change : changes) {
     if (change.address != address || !change.deposed.empty()) continue;

@@ -171,7 +171,7 @@ TFPP_INLINE Difference diff_folders(const FolderContent& before, const FolderCon
 
 }  // namespace detail
 
-TFPP_INLINE const Root& Project::root(std::string_view path) const TFPP_LIFETIMEBOUND {
+TFPP_INLINE const Root& Project::root(std::string_view path) const {
   alive_.check();
   std::vector<std::string> paths;
   for (const Root& each : roots_) {
