@@ -93,7 +93,7 @@ class Declarations {
     Tape new_names;
     collect(Collector<decltype(ignore)>{*this, tree, base, old_names, ignore}, before);
     collect(Collector<decltype(ignore)>{*this, tree, base, new_names, ignore}, after);
-    if (same_names(old_names, new_names)) return;
+    if (names_on(old_names).is_copy_of(names_on(new_names))) return;
     for (const ValueRef name : names_on(old_names)) remove(name.text(), entry);
     try {
       Tape again;
@@ -172,9 +172,6 @@ class Declarations {
       ++next;
     }
     return next == now.end();
-  }
-  static bool same_names(const Tape& a, const Tape& b) noexcept {
-    return names_on(a).bytes() == names_on(b).bytes();
   }
   void enter_names(const Tape& names, std::uint32_t entry) {
     for (const ValueRef name : names_on(names)) {

@@ -163,8 +163,8 @@ class BlockStream {
       ++common;
     const bool under_block = common != 0 && levels_[common - 1].holds_blocks;
     if ((common == length) != under_block && common != 0 && (under_block || repeats)) {
-      fail({block.describe(), " (", block_place(block.node()),
-            "): all blocks of one type in a file must have the same number of labels, "
+      fail({describe_with_place(block.node()),
+            ": all blocks of one type in a file must have the same number of labels, "
             "because JSON nests them by label"});
     }
     if (common == length && repeats) return true;
@@ -175,8 +175,8 @@ class BlockStream {
       const ValueRef key = key_of_block(current, i);
       const bool last = i + 1 == length;
       if (last && !repeats && !names_.insert(key.text())) {
-        fail({block.describe(), " (", block_place(block.node()),
-              "): a block with this name was already written; it must be unique within a "
+        fail({describe_with_place(block.node()),
+              ": a block with this name was already written; it must be unique within a "
               "module"});
       }
       if (!last || repeats) {
@@ -199,8 +199,8 @@ class BlockStream {
     for (const Level& level : levels_) path.append(level.key).push_back('\0');
     for (const std::string& group : groups_) {
       if (group != path) continue;
-      fail({block.describe(), " (", block_place(block.node()), "): the group \"",
-            levels_.back().key, "\" is already closed; add all blocks of a group consecutively"});
+      fail({describe_with_place(block.node()), ": the group \"", levels_.back().key,
+            "\" is already closed; add all blocks of a group consecutively"});
     }
     groups_.push_back(std::move(path));
   }

@@ -3,6 +3,7 @@
 
 #include <tfpp/file_kind.hpp>
 #include <tfpp/impl/document/model/attribute_positions.hpp>
+#include <tfpp/impl/document/model/block_likeness.hpp>
 #include <tfpp/impl/document/model/blocks_of_value.hpp>
 
 #include <cstddef>
@@ -41,8 +42,7 @@ class DataBlocks {
     // An attribute cannot be both set and generated. An empty list becomes no blocks.
     if (has_generators && (is_native_ || inner.is_attribute_today()) &&
         is_generated(block, argument.name()))
-      return value.is_null() || (value.is_list() && value.empty()) ||
-             likeness_of(value) != BlockLikeness::impossible;
+      return means_no_blocks(value) || likeness_of(value) != BlockLikeness::impossible;
     // Where the table has no row, it cannot overrule a program that has set an argument.
     if (inner.is_implied() ? !argument.is_from_data() : argument.is_known()) return false;
     return is_rejected(value, inner);

@@ -8,6 +8,7 @@
 #include <tfpp/impl/document/model/joined_requirements.hpp>
 #include <tfpp/impl/document/tape/loaded_file.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
+#include <tfpp/impl/document/view/typed_copy.hpp>
 #include <tfpp/impl/features/edit/filter.hpp>
 #include <tfpp/merge.hpp>
 
@@ -107,11 +108,7 @@ class Merger {
     return true;
   }
 
-  void append(const BodyStore& block) {
-    Block any("terraform", {});
-    static_cast<BodyStore&>(any) = block;
-    into_.add(any);
-  }
+  void append(const BodyStore& block) { into_.add(typed_block<Block>(block)); }
 
   Document& into_;
   std::vector<MergeConflict> found_{};

@@ -137,10 +137,9 @@ class MergeCall {
   /// Returns `body`, in which `base_name` stands for `base`.
   [[nodiscard]] static Expr naming(const Expr& base, const Expr& body) {
     const Value list = List{base};
-    text::ShortText out;
-    out += joined({"[for ", base_name, " in ", ValueReader(node_of(list), {}).as_expr().view().text,
-                   " : ", body.view().text, "][0]"});
-    return from_native(std::move(out), Precedence::primary);
+    const Expr bases = ValueReader(node_of(list), {}).as_expr();
+    return from_text(
+        joined({"[for ", base_name, " in ", bases.view().text, " : ", body.view().text, "][0]"}));
   }
 
   /// Returns the body, if this is a result of `naming`.
@@ -182,9 +181,7 @@ class MergeCall {
   }
 
   static Expr from_text(std::string_view source) {
-    text::ShortText out;
-    out += source;
-    return from_native(std::move(out), Precedence::primary);
+    return from_native(text::ShortText(source), Precedence::primary);
   }
 
   [[nodiscard]] std::size_t line_begin(std::size_t at) const noexcept {
@@ -244,7 +241,7 @@ class MergeCall {
     if (loop.kind() != SyntaxKind::for_tuple) return std::nullopt;
     SyntaxNode::Iterator child = loop.begin();
     const SyntaxNode body = *++ ++child;
-    const TextSpan span{body.begin_offset(), body.end_offset()};
+    const TextSpan span = span_of(body);
     const bool is_last = body.kind() == SyntaxKind::call && span.end + end.size() == text_.size();
     return is_last ? std::optional(span) : std::nullopt;
   }

@@ -6,6 +6,7 @@
 #include <tfpp/impl/document/model/block_origins.hpp>
 #include <tfpp/impl/document/tape/list_views.hpp>
 #include <tfpp/impl/document/view/document_editor.hpp>
+#include <tfpp/impl/document/view/typed_copy.hpp>
 #include <tfpp/impl/features/edit/filter.hpp>
 #include <tfpp/impl/features/edit/override_body.hpp>
 #include <tfpp/impl/language/diagnostic/versioned_summaries.hpp>
@@ -214,11 +215,7 @@ class Overrider {
     return BlockFinder(base_).find(address);
   }
 
-  void add(const BodyStore& block) {
-    Block any("terraform", {});
-    static_cast<BodyStore&>(any) = block;
-    base_.add(any);
-  }
+  void add(const BodyStore& block) { base_.add(typed_block<Block>(block)); }
 
   void report(const BlockView& block, std::string_view summary, std::string_view detail,
               std::string_view item = {}) {

@@ -33,8 +33,6 @@ class OverriddenBody {
             unlisted_row(body_.row(), block.type()) == block.row()) ||
            block.row() == grammar::dynamic_block;
   }
-  /// Returns a nested block's type, or the generated type for a `dynamic` block.
-  static std::string_view effective_type(BlockRef block) noexcept;
 
   // Provider-defined blocks, where the override replaces all blocks of the same type.
 

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/model/attribute_positions.hpp>
+#include <tfpp/impl/document/model/block_likeness.hpp>
 #include <tfpp/impl/document/tape/list_views.hpp>
 #include <tfpp/impl/features/edit/filter.hpp>
 #include <tfpp/impl/features/edit/override_body.hpp>
@@ -28,19 +30,15 @@ TFPP_INLINE OverriddenBody::OverriddenBody(BodyStore base, const BlockView& over
   if (escape_.is_block()) body_.add_block(escape_);
 }
 
-TFPP_INLINE std::string_view OverriddenBody::effective_type(BlockRef block) noexcept {
-  return block.row() == grammar::dynamic_block ? block.label(0) : block.type();
-}
-
 TFPP_INLINE void OverriddenBody::replace_blocks(const BlockView& over) {
   for (const BlockRef block : Access::items(over).blocks())
-    if (is_open(block)) remove_type(effective_type(block), true);
+    if (is_open(block)) remove_type(provided_type(block), true);
 }
 
 TFPP_INLINE void OverriddenBody::remove_type(std::string_view type, bool argument_too) {
   const auto stays = [&](ItemRef item) {
     if (const BlockRef block = item.as_block())
-      return !is_open(block) || effective_type(block) != type;
+      return !is_open(block) || provided_type(block) != type;
     const bool represents_blocks =
         argument_too && item.as_argument() && item.name() == type && !is_listed(type);
     return !represents_blocks;
@@ -52,7 +50,7 @@ TFPP_INLINE void OverriddenBody::remove_type(std::string_view type, bool argumen
 TFPP_INLINE bool OverriddenBody::has_blocks(std::string_view type) const {
   for (const Items items : {body_.items(), escape_.items()}) {
     for (const BlockRef block : items.blocks())
-      if (is_open(block) && effective_type(block) == type) return true;
+      if (is_open(block) && provided_type(block) == type) return true;
   }
   return false;
 }
@@ -109,7 +107,7 @@ TFPP_INLINE void OverriddenBody::apply_argument(ArgumentRef argument) {
   }
   if (has_blocks(name)) {
     // An empty list of blocks overrides nothing.
-    if (value.is_null() || (value.is_list() && value.empty())) return;
+    if (means_no_blocks(value)) return;
     remove_type(name, false);
   }
   set(is_escaped(name) ? escape_ : body_, argument);

@@ -102,10 +102,7 @@ TFPP_INLINE void require_used_providers(DocumentsRef documents,
     return require_used_providers(*document, known, where);
   detail::Access::edit(documents, [&](detail::EditedModules& modules) {
     for (std::vector<EditedFile>& files : modules) {
-      std::vector<int> ranks;
-      ranks.reserve(files.size());
-      for (const EditedFile& file : files) ranks.push_back(detail::rank_as_home(file));
-      EditedFile& home = *(files.begin() + (std::ranges::max_element(ranks) - ranks.begin()));
+      EditedFile& home = *std::ranges::max_element(files, {}, detail::rank_as_home);
       home.has_changed =
           detail::declare_providers(home.document, detail::missing_providers(files), known, where);
     }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/compiler.hpp>
+#include <tfpp/impl/document/expr/rejected_value.hpp>
 #include <tfpp/impl/features/settings/shapes.hpp>
 #include <tfpp/impl/features/settings/struct_reader.hpp>
 
@@ -23,8 +24,7 @@ namespace tfpp::detail {
 
 /// A container such as `std::array`.
 template <class T>
-// NOLINTNEXTLINE(modernize-type-traits): only this form may fail to compile.
-concept FixedList = Range<T> && requires { std::tuple_size<T>::value; };
+concept FixedList = Range<T> && TupleLike<T>;
 
 /// A type that has a `read_value` of its own, or needs one because it has its own `tag_invoke`.
 template <class T>
