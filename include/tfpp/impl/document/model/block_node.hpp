@@ -55,6 +55,18 @@ inline bool is_block_of(ItemRef item, std::string_view type) noexcept {
   return item.tag() == Tag::block && item.name() == type;
 }
 
+/// Returns the item of `block` that holds `node`, or a null cursor.
+inline ItemRef item_holding(BlockRef block, NodeRef node) noexcept {
+  for (const ItemRef item : block ? block.items() : Items())
+    if (item.contains(node)) return item;
+  return {};
+}
+
+/// Returns the text of `value`, or an empty view if it is a collection or a null cursor.
+inline std::string_view scalar_text(ValueRef value) noexcept {
+  return value && !value.is_compound() ? value.text() : std::string_view();
+}
+
 /// Returns whether `item` is a comment with this attachment.
 inline bool is_comment_on(ItemRef item, Attachment attachment) noexcept {
   const CommentRef comment = item.as_comment();

@@ -35,8 +35,7 @@ inline std::string_view scope_of(const Collision& collision, FileKind kind) noex
 /// Returns the name under which `Declarations` lists the first move from the same address as
 /// `move`. Several moves may have that name, so it never causes a collision.
 inline std::string move_name(BlockRef move) {
-  const ValueRef from = move.items().value("from");
-  return joined({"moved from ", from && !from.is_compound() ? from.text() : ""});
+  return joined({"moved from ", scalar_text(move.items().value("from"))});
 }
 
 /// Tracks the names that must be unique in a module, and the block that declares each.

@@ -34,10 +34,6 @@ TFPP_INLINE const grammar::BlockType* find_top_level(std::string_view type) noex
   return nullptr;
 }
 
-inline std::string_view scalar_text(ValueRef value) noexcept {
-  return value && !value.is_compound() ? value.text() : std::string_view();
-}
-
 TFPP_INLINE std::string_view argument_text_of(BlockRef block, std::string_view name) noexcept {
   return scalar_text(block.items().value(name));
 }

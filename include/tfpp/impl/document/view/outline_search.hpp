@@ -65,15 +65,14 @@ class OutlineSearch {
   }
 
   void search_block(BlockRef parent) {
-    for (const ItemRef item : parent.items()) {
-      if (!item.contains(node_) || item.as_comment()) continue;
-      if (const BlockRef nested = item.as_block()) return search_nested(parent, nested);
-      const Parts arguments = named({found_}, written_name(parent, item.as_argument()));
-      if (arguments.size() != 1) return;
-      found_ = arguments.front();
-      ++depth_;
-      return search_value(item.as_argument().value());
-    }
+    const ItemRef item = item_holding(parent, node_);
+    if (const BlockRef nested = item.as_block()) return search_nested(parent, nested);
+    if (!item.as_argument()) return;
+    const Parts arguments = named({found_}, written_name(parent, item.as_argument()));
+    if (arguments.size() != 1) return;
+    found_ = arguments.front();
+    ++depth_;
+    search_value(item.as_argument().value());
   }
 
   void search_nested(BlockRef parent, BlockRef block) {

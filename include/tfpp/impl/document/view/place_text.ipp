@@ -7,6 +7,7 @@
 #include <tfpp/impl/document/tape/loaded_file.hpp>
 #include <tfpp/impl/document/view/outline_search.hpp>
 #include <tfpp/impl/document/view/place_text.hpp>
+#include <tfpp/impl/document/write/mistakes.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -44,20 +45,9 @@ TFPP_INLINE LoadedSpan LoadedSpans::find(const Document& document, const BlockTr
   return best;
 }
 
-/// Returns the C++ location of the innermost item around `node` that has one, if any has.
-inline std::source_location innermost_location(BlockRef block, NodeRef node) {
-  std::source_location inner;
-  for (const ItemRef item : block.items()) {
-    if (!node || !item.contains(node)) continue;
-    if (item.as_argument()) inner = item.as_argument().where();
-    if (item.as_block()) inner = innermost_location(item.as_block(), node);
-  }
-  return is_known(inner) ? inner : block.where();
-}
-
 TFPP_INLINE std::string place_text(const Document& document, BlockRef block, NodeRef node) {
   if (!block) return {};
-  if (const std::source_location built = innermost_location(block, node); is_known(built))
+  if (const std::source_location built = line_around(block, node); is_known(built))
     return to_text(built) + from_settings(block);
   for (const BlockTree::Entry& entry : tree_of(document).entries()) {
     if (block_of(document, entry) != block) continue;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/function_ref.hpp>
+#include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/impl/document/model/block_tree.hpp>
 #include <tfpp/impl/document/tape/sorted_members.hpp>
 #include <tfpp/impl/document/write/generated_once.hpp>
@@ -106,10 +107,7 @@ inline void append_in_order(Tape& out, BlockRef block, Order order) {
 
 /// Returns what tells a block from others with its labels: an alias, an address, or its least name.
 inline std::string_view identity_of(BlockRef block) noexcept {
-  if (!block.row().identity.empty()) {
-    const ValueRef value = block.items().value(block.row().identity);
-    return value && !value.is_compound() ? value.text() : std::string_view();
-  }
+  if (!block.row().identity.empty()) return scalar_text(block.items().value(block.row().identity));
   std::string_view least;
   for (const ItemRef item : block.items())
     if (!item.as_comment() && (least.empty() || item.name() < least)) least = item.name();

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/printable.hpp>
+#include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/model/emptied_blocks.hpp>
 #include <tfpp/impl/document/model/ignore_comments.hpp>
@@ -178,16 +179,9 @@ TFPP_INLINE void find_mistakes(ModuleDocuments module, MistakeSink found,
   find_mistakes(module, found, others, /*has_suspects=*/true);
 }
 
-/// Returns the item of `block` that holds `node`, or a null cursor.
-inline ItemRef item_holding(BlockRef block, NodeRef node) noexcept {
-  for (const ItemRef item : block ? block.items() : Items())
-    if (item.contains(node)) return item;
-  return {};
-}
-
 TFPP_INLINE std::source_location line_around(ItemRef item, NodeRef node) noexcept {
   std::source_location line = no_location;
-  for (; item; item = item_holding(item.as_block(), node)) {
+  for (; item && !item.as_comment(); item = item_holding(item.as_block(), node)) {
     const std::source_location own =
         item.as_block() ? item.as_block().where() : item.as_argument().where();
     if (is_known(own)) line = own;

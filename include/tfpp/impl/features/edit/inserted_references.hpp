@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/impl/document/view/place_text.hpp>
 #include <tfpp/impl/features/edit/rewriter.hpp>
 
@@ -39,12 +40,8 @@ class InsertedReferences {
 
  private:
   static ArgumentRef argument_around(BlockRef block, ValueRef value) {
-    for (const ItemRef item : block.items()) {
-      if (!item.contains(value)) continue;
-      if (item.as_block()) return argument_around(item.as_block(), value);
-      return item.as_argument();
-    }
-    return {};
+    const ItemRef item = item_holding(block, value);
+    return item.as_block() ? argument_around(item.as_block(), value) : item.as_argument();
   }
 
   static std::size_t count(std::string_view source, std::string_view address) {
