@@ -23,19 +23,20 @@
 
 namespace tfpp::detail::text {
 
+/// Maps each of `bytes` to the letter at the same index, and any other control character to `u`.
+struct EscapeTable {
+  consteval EscapeTable(std::string_view bytes, std::string_view letters) {
+    for (int c = 0; c < 0x20; ++c) letter[c] = 'u';
+    for (std::size_t i = 0; i < bytes.size(); ++i)
+      letter[static_cast<unsigned char>(bytes[i])] = letters[i];
+  }
+
+  char letter[256]{};
+};
+
 /// Maps each byte to its JSON escape: 0 for no escape, 'u' for `\u00XX`, and otherwise the
 /// character after the backslash.
-inline constexpr auto json_escapes = [] {
-  struct Table {
-    char letter[256];
-  } table{};
-  for (int c = 0; c < 0x20; ++c) table.letter[c] = 'u';
-  constexpr std::string_view bytes = "\b\f\n\r\t\"\\";
-  constexpr std::string_view letters = "bfnrt\"\\";
-  for (std::size_t i = 0; i < bytes.size(); ++i)
-    table.letter[static_cast<unsigned char>(bytes[i])] = letters[i];
-  return table;
-}();
+inline constexpr EscapeTable json_escapes("\b\f\n\r\t\"\\", "bfnrt\"\\");
 
 /// The maximum number of bytes that one byte expands to in JSON (`\u001f`).
 inline constexpr std::size_t json_growth = 6;
@@ -167,18 +168,7 @@ void append_template_escaped(Text& out, std::string_view text) {
 
 /// Maps each byte to its escape in a native quoted string: 0 for no escape, 'u' for `\u00XX`, '{'
 /// for the possible end of a template marker, and otherwise the character after the backslash.
-inline constexpr auto native_escapes = [] {
-  struct Table {
-    char letter[256];
-  } table{};
-  for (int c = 0; c < 0x20; ++c) table.letter[c] = 'u';
-  table.letter[0x7F] = 'u';
-  constexpr std::string_view bytes = "\n\r\t\"\\{";
-  constexpr std::string_view letters = "nrt\"\\{";
-  for (std::size_t i = 0; i < bytes.size(); ++i)
-    table.letter[static_cast<unsigned char>(bytes[i])] = letters[i];
-  return table;
-}();
+inline constexpr EscapeTable native_escapes("\n\r\t\"\\{\x7F", "nrt\"\\{u");
 
 enum class Markers : bool { kept, escaped };
 

@@ -50,29 +50,26 @@ inline bool holds_heading(const Document& document, const BlockTree::Group& grou
   return is_plain_text(comment) && comment.attachment() != Attachment::block;
 }
 
-/// Returns whether the comment before the first block is a heading. Only its look tells it from the
-/// header: it starts with a rule, as a later heading does.
-inline bool starts_series(const Document& document, CommentRef first) {
-  if (!is_plain_text(first) || !starts_with_rule(first)) return false;
+/// Returns whether `condition` holds for one of the comments between the blocks.
+inline bool has_comment_between(const Document& document,
+                                FunctionRef<bool(CommentRef, const BlockTree::Group&)> condition) {
   const BlockTree& tree = tree_of(document);
   for (std::uint32_t id = tree.root().first_child; id != BlockTree::none;
        id = tree.group(id).next_sibling) {
-    if (holds_heading(document, tree.group(id)) &&
-        starts_with_rule(tape_of(document).cursor<CommentRef>(tree.group(id).key)))
+    const BlockTree::Group& group = tree.group(id);
+    if (group.is_comment && condition(tape_of(document).cursor<CommentRef>(group.key), group))
       return true;
   }
   return false;
 }
 
-/// Returns whether `condition` holds for one of the comments between the blocks.
-inline bool has_comment_between(const Document& document, FunctionRef<bool(CommentRef)> condition) {
-  const BlockTree& tree = tree_of(document);
-  for (std::uint32_t id = tree.root().first_child; id != BlockTree::none;
-       id = tree.group(id).next_sibling) {
-    const BlockTree::Group& group = tree.group(id);
-    if (group.is_comment && condition(tape_of(document).cursor<CommentRef>(group.key))) return true;
-  }
-  return false;
+/// Returns whether the comment before the first block is a heading. Only its look tells it from the
+/// header: it starts with a rule, as a later heading does.
+inline bool starts_series(const Document& document, CommentRef first) {
+  if (!is_plain_text(first) || !starts_with_rule(first)) return false;
+  return has_comment_between(document, [&](CommentRef later, const BlockTree::Group& group) {
+    return holds_heading(document, group) && starts_with_rule(later);
+  });
 }
 
 /// Returns the heading of the first blocks, which is stored after the header, or a null cursor.
@@ -117,7 +114,7 @@ inline bool has_header_comment(const Document& document, CommentRef comment) {
     if (!other.value() && !comment.value() && has_whole_lines(other.text(), comment.text()))
       return true;
   }
-  return has_comment_between(document, [&](CommentRef other) {
+  return has_comment_between(document, [&](CommentRef other, const BlockTree::Group&) {
     return other.attachment() == Attachment::block && is_same_file_comment(other, comment);
   });
 }
