@@ -4,11 +4,8 @@
 #include <algorithm>
 #include <cstddef>
 #include <map>
-#include <string>
-#include <string_view>
 #include <tuple>
 #include <utility>
-#include <vector>
 
 namespace tfpp_generate {
 

@@ -6,10 +6,7 @@
 #include <tfpp/impl/language/syntax/version_constraint.hpp>
 
 #include <algorithm>
-#include <cstddef>
 #include <filesystem>
-#include <string>
-#include <string_view>
 
 namespace tfpp_generate {
 

@@ -21,7 +21,6 @@
 #include <algorithm>
 #include <filesystem>
 #include <initializer_list>
-#include <string>
 #include <string_view>
 
 namespace tfpp_generate {

@@ -5,8 +5,6 @@
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/base/replacement_file.hpp>
 
-#include <cstddef>
-#include <string>
 #include <utility>
 
 namespace tfpp_generate {

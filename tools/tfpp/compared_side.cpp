@@ -9,7 +9,6 @@
 #include <tfpp/impl/base/text/lines.hpp>
 #include <tfpp/impl/document/model/headings.hpp>
 #include <tfpp/impl/features/directories/directory_loader.hpp>
-#include <tfpp/load_directory.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -6,13 +6,11 @@
 #include "module_tree.hpp"
 #include "moved_comments.hpp"
 #include "needed_files.hpp"
-#include <tfpp/access.hpp>
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/features/check/module/folders.hpp>
 #include <tfpp/impl/language/diagnostic/printed_text.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/tools/projects/folder_reader.hpp>
-#include <tfpp/load_directory.hpp>
 
 #include <algorithm>
 #include <cstddef>

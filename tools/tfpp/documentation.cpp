@@ -4,7 +4,6 @@
 #include <tfpp/version.hpp>
 
 #include <cctype>
-#include <utility>
 
 namespace tfpp_command {
 

@@ -7,7 +7,6 @@
 
 #include <cstddef>
 #include <iostream>
-#include <optional>
 #include <sstream>
 #include <string>
 #include <string_view>

@@ -9,7 +9,6 @@
 #include <tfpp/impl/base/utf8.hpp>
 #include <tfpp/impl/language/hcl/text.hpp>
 #include <tfpp/impl/load/schema/module_schemas.hpp>
-#include <tfpp/save.hpp>
 
 #include <iostream>
 #include <set>

@@ -16,12 +16,8 @@
 #include <tfpp/impl/tools/moves/folder_entries.hpp>
 #include <tfpp/impl/tools/moves/path_pattern.hpp>
 
-#include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <map>
-#include <optional>
-#include <set>
 #include <string_view>
 #include <system_error>
 #include <tuple>

@@ -23,7 +23,6 @@
 #include <optional>
 #include <set>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 namespace tfpp_command {

@@ -15,7 +15,6 @@
 #include <sstream>
 #include <string_view>
 #include <system_error>
-#include <utility>
 
 namespace tfpp_command {
 namespace {

@@ -9,7 +9,6 @@
 #include <tfpp/impl/features/check/held_files.hpp>
 #include <tfpp/impl/tools/convert/cpp_names.hpp>
 
-#include <algorithm>
 #include <cstddef>
 #include <filesystem>
 #include <optional>

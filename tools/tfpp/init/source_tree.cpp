@@ -10,7 +10,6 @@
 #include <tfpp/impl/tools/projects/copied_files.hpp>
 #include <tfpp/impl/tools/projects/paths.hpp>
 
-#include <algorithm>
 #include <cerrno>
 #include <cstddef>
 #include <optional>

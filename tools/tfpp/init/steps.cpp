@@ -18,7 +18,6 @@
 #include <map>
 #include <set>
 #include <string_view>
-#include <utility>
 
 namespace tfpp_command {
 namespace {

@@ -19,7 +19,6 @@
 #include <tfpp/load.hpp>
 
 #include <algorithm>
-#include <cstddef>
 #include <filesystem>
 #include <iostream>
 #include <optional>

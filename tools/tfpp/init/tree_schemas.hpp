@@ -3,7 +3,6 @@
 
 #include "../commands.hpp"
 #include "tree_folders.hpp"
-#include <tfpp/schema.hpp>
 
 #include <string>
 

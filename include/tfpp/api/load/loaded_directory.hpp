@@ -8,7 +8,6 @@
 #include <tfpp/document.hpp>
 
 #include <string>
-#include <utility>
 #include <vector>
 
 namespace tfpp {

@@ -6,9 +6,6 @@
 #include <tfpp/impl/base/utf8.hpp>
 
 #include <cstddef>
-#include <cstdint>
-#include <string>
-#include <string_view>
 
 namespace tfpp::detail {
 namespace text {

@@ -6,10 +6,7 @@
 #include <tfpp/impl/base/replacement_file.hpp>
 
 #include <cerrno>
-#include <cstddef>
 #include <cstring>
-#include <string>
-#include <string_view>
 #include <utility>
 
 namespace tfpp::detail {

@@ -4,15 +4,9 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/compare/body_parts.hpp>
-#include <tfpp/impl/document/model/argument_comments.hpp>
 #include <tfpp/impl/document/model/body_store.hpp>
-#include <tfpp/impl/document/model/placement.hpp>
 #include <tfpp/impl/document/write/backend_arguments.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
-
-#include <cstddef>
-#include <string>
-#include <string_view>
 
 namespace tfpp::detail {
 

@@ -9,13 +9,11 @@
 #include <tfpp/impl/compare/loop_variables.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
-#include <tfpp/impl/language/grammar/type_keywords.hpp>
 #include <tfpp/impl/language/syntax/version_constraint.hpp>
 #include <tfpp/type.hpp>
 
 #include <cstddef>
 #include <cstdint>
-#include <cstring>
 #include <string>
 #include <string_view>
 #include <utility>

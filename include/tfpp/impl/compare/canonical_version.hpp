@@ -5,9 +5,6 @@
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/language/syntax/version_constraint.hpp>
 
-#include <cstddef>
-#include <cstdint>
-#include <string>
 #include <string_view>
 
 /// Canonical forms of version constraints.

@@ -8,11 +8,6 @@
 #include <tfpp/impl/document/write/json_writer.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
 
-#include <cstddef>
-#include <string>
-#include <string_view>
-#include <utility>
-
 namespace tfpp::detail {
 
 TFPP_INLINE std::string CompactText::of(const Fragment& fragment) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/text/json_string.hpp>
 #include <tfpp/impl/compare/difference_recorder.hpp>
 #include <tfpp/impl/compare/secret_reads.hpp>
@@ -11,7 +10,6 @@
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <utility>
 
 namespace tfpp::detail {
 

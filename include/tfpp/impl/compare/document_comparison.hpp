@@ -9,7 +9,6 @@
 #include <tfpp/impl/document/view/block_address.hpp>
 
 #include <cstddef>
-#include <cstdint>
 #include <span>
 #include <string>
 #include <string_view>

@@ -10,10 +10,7 @@
 #include <tfpp/impl/compare/secret_reads.hpp>
 #include <tfpp/impl/compare/secrets/compared_secrets.hpp>
 
-#include <string>
-#include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 

@@ -6,7 +6,6 @@
 #include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/compare/secrets/secret_nodes.hpp>
 #include <tfpp/impl/compare/secrets/secret_walk.hpp>
-#include <tfpp/impl/language/syntax/parser.hpp>
 
 #include <cstdint>
 #include <string_view>

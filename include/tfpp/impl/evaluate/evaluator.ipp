@@ -7,11 +7,7 @@
 #include <tfpp/impl/evaluate/number_literal.hpp>
 #include <tfpp/impl/evaluate/quoted_text.hpp>
 
-#include <cstddef>
 #include <iterator>
-#include <string>
-#include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 

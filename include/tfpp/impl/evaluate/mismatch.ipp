@@ -6,8 +6,6 @@
 #include <tfpp/impl/evaluate/quoted_text.hpp>
 
 #include <cstddef>
-#include <string>
-#include <vector>
 
 namespace tfpp::detail {
 

@@ -8,7 +8,6 @@
 #include <tfpp/impl/evaluate/small_number.hpp>
 
 #include <cstddef>
-#include <cstdint>
 #include <optional>
 #include <string_view>
 

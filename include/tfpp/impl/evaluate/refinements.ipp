@@ -12,7 +12,6 @@
 #include <string_view>
 #include <utility>
 #include <variant>
-#include <vector>
 
 /// What Terraform knows about an unknown value: that it is not null, how it starts, and its bounds.
 /// @see https://github.com/zclconf/go-cty/blob/main/docs/refinements.md

@@ -5,9 +5,6 @@
 #include <tfpp/impl/evaluate/syntax_place.hpp>
 #include <tfpp/impl/language/syntax/interpolation_search.hpp>
 
-#include <cstddef>
-#include <string_view>
-
 namespace tfpp::detail {
 
 TFPP_INLINE SyntaxPlace SyntaxPlaces::inner(const SyntaxNode& node) const {

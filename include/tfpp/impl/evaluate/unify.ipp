@@ -7,10 +7,7 @@
 #include <tfpp/impl/language/grammar/type_conversion.hpp>
 
 #include <algorithm>
-#include <cstddef>
-#include <optional>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 

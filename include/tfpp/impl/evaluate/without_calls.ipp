@@ -5,8 +5,6 @@
 #include <tfpp/impl/evaluate/evaluator.hpp>
 #include <tfpp/impl/evaluate/without_calls.hpp>
 
-#include <string_view>
-
 namespace tfpp::detail {
 
 TFPP_INLINE Evaluated evaluate_without_calls(const SyntaxTree& tree, std::string_view source,

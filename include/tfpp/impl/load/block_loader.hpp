@@ -13,7 +13,6 @@
 #include <cstddef>
 #include <source_location>
 #include <string_view>
-#include <vector>
 
 namespace tfpp::detail {
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/document/expr/references.hpp>
 #include <tfpp/api/document/expr/visit.hpp>
 #include <tfpp/impl/document/expr/reference_walk.hpp>
 #include <tfpp/impl/evaluate/number_operations.hpp>

@@ -11,10 +11,8 @@
 //
 // Follows https://developer.hashicorp.com/terraform/language/syntax/json
 
-#include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
-#include <tfpp/impl/document/write/generated_once.hpp>
 #include <tfpp/impl/load/block_loader.hpp>
 #include <tfpp/impl/load/json_value_loader.hpp>
 #include <tfpp/impl/load/once_folding.hpp>

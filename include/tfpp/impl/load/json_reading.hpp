@@ -4,7 +4,6 @@
 #include <tfpp/impl/document/model/json_comments.hpp>
 #include <tfpp/impl/document/view/document_editor.hpp>
 #include <tfpp/impl/document/write/assumed_blocks.hpp>
-#include <tfpp/impl/document/write/generated_once.hpp>
 #include <tfpp/impl/load/once_folding.hpp>
 #include <tfpp/impl/load/repeated_keys.hpp>
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/load/node_encoder.hpp>
 #include <tfpp/impl/load/reporter.hpp>

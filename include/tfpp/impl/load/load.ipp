@@ -11,7 +11,6 @@
 #include <tfpp/load.hpp>
 
 #include <cerrno>
-#include <memory>
 #include <string>
 #include <utility>
 

@@ -4,7 +4,6 @@
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
-#include <tfpp/rules.hpp>
 
 #include <string>
 

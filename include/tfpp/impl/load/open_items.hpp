@@ -5,7 +5,6 @@
 
 #include <tfpp/api/language/grammar/types.hpp>
 #include <tfpp/api/load/schema/item.hpp>
-#include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/impl/load/loaded_form.hpp>
 #include <tfpp/impl/load/problem.hpp>
 #include <tfpp/impl/load/seen_names.hpp>

@@ -6,7 +6,6 @@
 #include <tfpp/api/document/expr/expr.hpp>
 
 #include <string>
-#include <string_view>
 
 namespace tfpp {
 

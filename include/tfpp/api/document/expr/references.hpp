@@ -6,14 +6,12 @@
 
 #include <tfpp/api/document/expr/visit.hpp>
 #include <tfpp/api/language/syntax/address.hpp>
-#include <tfpp/error.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 
 #include <cstddef>
 #include <span>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 namespace tfpp {

@@ -7,7 +7,6 @@
 #include <tfpp/blocks/list_resource.hpp>
 #include <tfpp/blocks/module.hpp>
 #include <tfpp/blocks/provider.hpp>
-#include <tfpp/blocks/resource.hpp>
 
 #include <string_view>
 

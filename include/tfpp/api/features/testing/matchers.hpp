@@ -13,7 +13,6 @@
 #include <string_view>
 #include <type_traits>
 #include <utility>
-#include <vector>
 
 /// Matchers for values. Plain values are matchers too; see `Matcher`. An invalid argument, such as
 /// a malformed pattern, does not throw: any predicate that uses the matcher fails and explains why.

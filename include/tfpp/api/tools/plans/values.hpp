@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/document/expr/operators.hpp>
 #include <tfpp/api/load/json_value.hpp>
 #include <tfpp/api/load/schema/schemas.hpp>
 #include <tfpp/diagnostic.hpp>

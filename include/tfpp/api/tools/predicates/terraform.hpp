@@ -6,11 +6,7 @@
 #include <tfpp/api/tools/terraform/options.hpp>
 #include <tfpp/api/tools/terraform/program.hpp>
 #include <tfpp/api/tools/terraform/project.hpp>
-#include <tfpp/api/tools/terraform/working_directory.hpp>
-#include <tfpp/blocks/terraform.hpp>
 #include <tfpp/document.hpp>
-#include <tfpp/file_kind.hpp>
-#include <tfpp/temporary_directory.hpp>
 
 #include <optional>
 #include <string>

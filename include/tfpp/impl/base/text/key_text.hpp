@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/error.hpp>
-#include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/base/text/text_scan.hpp>
 

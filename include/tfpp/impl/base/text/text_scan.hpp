@@ -4,7 +4,6 @@
 // Finds out which escapes a string needs, while it is copied. escape.hpp writes them.
 
 #include <tfpp/error.hpp>
-#include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/text/bytes16.hpp>
 #include <tfpp/impl/base/text/grapheme.hpp>
 #include <tfpp/impl/base/text/short_text.hpp>

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/access.hpp>
 #include <tfpp/api/document/expr/visit.hpp>
-#include <tfpp/document.hpp>
 #include <tfpp/impl/base/lean_map.hpp>
 #include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/compare/alike_siblings.hpp>

@@ -8,7 +8,6 @@
 #include <tfpp/impl/compare/report/report_text.hpp>
 #include <tfpp/impl/compare/report/reported_file.hpp>
 #include <tfpp/impl/compare/report/text_replacement.hpp>
-#include <tfpp/impl/language/credentials/secret_text.hpp>
 
 #include <algorithm>
 #include <cstddef>

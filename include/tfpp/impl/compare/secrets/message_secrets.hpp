@@ -5,7 +5,6 @@
 #include <tfpp/impl/compare/secrets/secret_walk.hpp>
 #include <tfpp/impl/language/credentials/secret_text.hpp>
 #include <tfpp/impl/language/credentials/secret_wording.hpp>
-#include <tfpp/rules.hpp>
 
 #include <string_view>
 #include <vector>

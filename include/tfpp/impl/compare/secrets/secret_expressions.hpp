@@ -8,7 +8,6 @@
 #include <tfpp/impl/compare/secrets/guessed_secrets.hpp>
 #include <tfpp/impl/compare/secrets/secret_graph.hpp>
 #include <tfpp/impl/language/credentials/secret_text.hpp>
-#include <tfpp/impl/language/grammar/address_words.hpp>
 #include <tfpp/impl/language/grammar/backend_settings.hpp>
 
 #include <cstddef>

@@ -8,7 +8,6 @@
 #include <tfpp/impl/compare/secrets/secret_walk.hpp>
 
 #include <optional>
-#include <string_view>
 #include <vector>
 
 namespace tfpp::detail {

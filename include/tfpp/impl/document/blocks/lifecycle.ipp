@@ -5,7 +5,6 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/tape/tape_encoder.hpp>
 
-#include <cstddef>
 #include <initializer_list>
 #include <source_location>
 #include <string_view>

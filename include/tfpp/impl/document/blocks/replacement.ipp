@@ -7,9 +7,6 @@
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/tape/tape_encoder.hpp>
 
-#include <string>
-#include <string_view>
-
 namespace tfpp::detail {
 
 /// Returns whether `whole` equals `part`, or has more keys.

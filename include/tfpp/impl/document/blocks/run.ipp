@@ -6,7 +6,6 @@
 
 #include <initializer_list>
 #include <source_location>
-#include <string_view>
 
 namespace tfpp {
 

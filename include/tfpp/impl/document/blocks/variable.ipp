@@ -4,8 +4,6 @@
 #include <tfpp/blocks/variable.hpp>
 #include <tfpp/impl/base/inline.hpp>
 
-#include <source_location>
-
 namespace tfpp {
 
 TFPP_INLINE void Variable::set_default(const LiteralView& value) {

@@ -3,14 +3,10 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/expr/loop.hpp>
-#include <tfpp/impl/document/expr/marks.hpp>
 #include <tfpp/impl/document/expr/native_printer.hpp>
 
-#include <cstddef>
 #include <cstdint>
 #include <string>
-#include <string_view>
-#include <utility>
 
 namespace tfpp::detail {
 

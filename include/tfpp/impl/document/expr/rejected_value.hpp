@@ -10,7 +10,6 @@
 #include <source_location>
 #include <string_view>
 #include <type_traits>
-#include <vector>
 
 /// Compile-time errors for C++ types that do not convert to a value. Each message is designed to be
 /// the first error that the compiler prints.

@@ -2,18 +2,13 @@
 #pragma once
 
 #include <tfpp/impl/base/function_ref.hpp>
-#include <tfpp/impl/base/text/escape.hpp>
-#include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/impl/document/model/comment_slots.hpp>
 #include <tfpp/impl/document/tape/item_encoder.hpp>
-#include <tfpp/impl/document/tape/sorted_members.hpp>
 #include <tfpp/impl/document/tape/value_comments.hpp>
 #include <tfpp/impl/language/hcl/text.hpp>
 
 #include <cstddef>
-#include <cstdint>
-#include <string>
 #include <string_view>
 
 /// Reads and writes the comments of an argument, built or loaded. They are items around the

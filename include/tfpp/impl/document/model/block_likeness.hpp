@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/base/text/identifier.hpp>
-#include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/impl/document/model/comment_slots.hpp>
 #include <tfpp/impl/document/model/unlisted_blocks.hpp>
 #include <tfpp/impl/language/grammar/built_ins.hpp>
@@ -10,7 +8,6 @@
 #include <tfpp/impl/language/grammar/readings.hpp>
 
 #include <cstdint>
-#include <string_view>
 
 /// Guesses from its name and shape whether a JSON value stands for nested blocks.
 namespace tfpp::detail {

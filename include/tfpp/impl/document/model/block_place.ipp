@@ -6,8 +6,6 @@
 #include <tfpp/impl/document/model/settings_note.hpp>
 #include <tfpp/impl/document/tape/loaded_file.hpp>
 
-#include <string>
-
 namespace tfpp::detail {
 
 TFPP_INLINE std::string from_settings(BlockRef block) {

@@ -8,11 +8,6 @@
 #include <tfpp/impl/document/model/name_check.hpp>
 #include <tfpp/impl/document/tape/item_encoder.hpp>
 
-#include <cstddef>
-#include <cstdint>
-#include <source_location>
-#include <string_view>
-
 namespace tfpp::detail {
 
 TFPP_INLINE void BodyStorage::swap(BodyStorage& other) noexcept {

@@ -12,10 +12,6 @@
 #include <tfpp/impl/document/tape/tape_builder.hpp>
 
 #include <cstddef>
-#include <initializer_list>
-#include <source_location>
-#include <string>
-#include <string_view>
 
 namespace tfpp::detail {
 

@@ -4,7 +4,6 @@
 #include <tfpp/impl/base/string_arena.hpp>
 #include <tfpp/impl/document/model/argument_comments.hpp>
 #include <tfpp/impl/document/model/body_object.hpp>
-#include <tfpp/impl/document/model/comment_lines.hpp>
 #include <tfpp/impl/document/tape/content_key.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/value.hpp>

@@ -8,11 +8,9 @@
 #include <tfpp/impl/document/tape/item_encoder.hpp>
 #include <tfpp/impl/document/tape/sorted_members.hpp>
 #include <tfpp/impl/document/tape/value_comments.hpp>
-#include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/impl/language/hcl/text.hpp>
 
 #include <cstddef>
-#include <cstdint>
 #include <string>
 #include <string_view>
 

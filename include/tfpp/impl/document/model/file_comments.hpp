@@ -6,7 +6,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <string>
 #include <string_view>
 
 /// Combines the comments outside blocks. A header is about a file, and appears once. A heading is

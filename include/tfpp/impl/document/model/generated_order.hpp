@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/base/text/key_text.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>

@@ -4,7 +4,6 @@
 #include <tfpp/impl/document/tape/node.hpp>
 
 #include <cstddef>
-#include <string>
 #include <string_view>
 
 namespace tfpp::detail {

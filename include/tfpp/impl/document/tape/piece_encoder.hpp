@@ -3,7 +3,6 @@
 
 #include <tfpp/api/document/expr/native.hpp>
 #include <tfpp/api/document/expr/value_view.hpp>
-#include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/tape/sorted_members.hpp>
 #include <tfpp/impl/document/tape/tape.hpp>
 

@@ -5,7 +5,6 @@
 #include <tfpp/impl/base/exchange.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/base/system_memory.hpp>
-#include <tfpp/impl/base/text/key_text.hpp>
 #include <tfpp/impl/base/text/short_text.hpp>
 #include <tfpp/impl/document/tape/cursor.hpp>
 #include <tfpp/impl/document/tape/spare_buffers.hpp>

@@ -10,11 +10,7 @@
 #include <tfpp/impl/language/syntax/printer.hpp>
 
 #include <cstddef>
-#include <optional>
-#include <string>
-#include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 

@@ -5,11 +5,7 @@
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/document/view/block_finder.hpp>
 
-#include <cstdint>
-#include <initializer_list>
-#include <span>
 #include <string>
-#include <string_view>
 #include <vector>
 
 namespace tfpp::detail {

@@ -7,13 +7,8 @@
 #include <tfpp/impl/language/syntax/address/step_scanner.hpp>
 
 #include <charconv>
-#include <cstddef>
-#include <optional>
-#include <string>
-#include <string_view>
 #include <system_error>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 

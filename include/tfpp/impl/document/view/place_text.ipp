@@ -14,7 +14,6 @@
 #include <map>
 #include <memory>
 #include <source_location>
-#include <string>
 
 namespace tfpp::detail {
 

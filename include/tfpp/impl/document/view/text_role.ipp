@@ -4,10 +4,7 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/view/text_role.hpp>
 
-#include <span>
-#include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 

@@ -8,10 +8,7 @@
 #include <tfpp/impl/document/model/placement.hpp>
 #include <tfpp/impl/document/view/value_path.hpp>
 
-#include <cstddef>
 #include <cstdint>
-#include <string>
-#include <string_view>
 
 namespace tfpp::detail {
 

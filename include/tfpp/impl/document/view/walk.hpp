@@ -4,11 +4,9 @@
 #include <tfpp/api/document/view/block_view.hpp>
 #include <tfpp/impl/document/view/text_role.hpp>
 
-#include <cstddef>
 #include <span>
 #include <string_view>
 #include <type_traits>
-#include <vector>
 
 /// What a visitor of values gets: each value, with its path and enclosing blocks.
 namespace tfpp::detail {

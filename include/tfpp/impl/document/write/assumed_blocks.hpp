@@ -4,8 +4,6 @@
 #include <tfpp/impl/document/model/block_likeness.hpp>
 #include <tfpp/impl/document/model/generated_order.hpp>
 
-#include <string_view>
-
 /// JSON spells a nested block like an object, so without a schema the loader stores both as
 /// arguments. Native syntax must choose. docs/reference/documents.md states these rules for users.
 namespace tfpp::detail {

@@ -3,7 +3,6 @@
 
 #include <tfpp/document.hpp>
 #include <tfpp/impl/base/compiler.hpp>
-#include <tfpp/impl/document/model/argument_index.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/model/placement.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>

@@ -7,7 +7,6 @@
 #include <tfpp/impl/document/write/plain_json_writer.hpp>
 
 #include <cstddef>
-#include <string>
 #include <string_view>
 
 namespace tfpp::detail {

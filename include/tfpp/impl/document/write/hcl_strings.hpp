@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/api/document/expr/native.hpp>
-#include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/output.hpp>
 #include <tfpp/impl/document/tape/tape.hpp>
 #include <tfpp/impl/language/hcl/text.hpp>

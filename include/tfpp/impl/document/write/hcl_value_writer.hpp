@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/impl/base/function_ref.hpp>
-#include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/output.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/impl/document/model/comment_lines.hpp>

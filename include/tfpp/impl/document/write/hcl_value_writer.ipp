@@ -11,10 +11,6 @@
 #include <tfpp/impl/language/hcl/line_breaker.hpp>
 #include <tfpp/impl/language/syntax/native_text.hpp>
 
-#include <cstddef>
-#include <string>
-#include <string_view>
-
 namespace tfpp::detail {
 
 TFPP_INLINE std::string_view HclValueWriter::take() {

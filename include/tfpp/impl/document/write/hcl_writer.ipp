@@ -12,8 +12,6 @@
 #include <tfpp/impl/document/write/json_writer.hpp>
 #include <tfpp/impl/document/write/list_blocks.hpp>
 
-#include <cstddef>
-#include <cstdint>
 #include <string>
 
 namespace tfpp::detail {

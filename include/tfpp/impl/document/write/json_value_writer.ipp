@@ -11,12 +11,8 @@
 #include <tfpp/impl/document/write/json_value_writer.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
 
-#include <cstddef>
 #include <cstdint>
 #include <cstring>
-#include <optional>
-#include <string>
-#include <string_view>
 
 namespace tfpp::detail {
 

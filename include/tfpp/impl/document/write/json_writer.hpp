@@ -3,7 +3,6 @@
 
 #include <tfpp/impl/document/model/attribute_positions.hpp>
 #include <tfpp/impl/document/model/block_tree.hpp>
-#include <tfpp/impl/document/model/generated_order.hpp>
 #include <tfpp/impl/document/write/json_value_writer.hpp>
 
 #include <cstddef>

@@ -12,11 +12,6 @@
 #include <tfpp/impl/document/write/item_order.hpp>
 #include <tfpp/impl/document/write/json_writer.hpp>
 
-#include <cstddef>
-#include <cstdint>
-#include <string>
-#include <string_view>
-
 namespace tfpp::detail {
 
 TFPP_INLINE void JsonWriter::write_document(const Tape& header, const Tape& tape,

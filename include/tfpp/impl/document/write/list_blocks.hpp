@@ -7,7 +7,6 @@
 #include <tfpp/impl/document/write/assumed_blocks.hpp>
 
 #include <cstddef>
-#include <string_view>
 
 namespace tfpp::detail {
 

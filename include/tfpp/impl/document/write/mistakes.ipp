@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
-#include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/model/emptied_blocks.hpp>
@@ -15,11 +14,7 @@
 #include <tfpp/impl/document/write/suspect_syntax.hpp>
 #include <tfpp/impl/language/grammar/self_references.hpp>
 
-#include <cstddef>
-#include <cstdint>
-#include <source_location>
 #include <string>
-#include <string_view>
 
 namespace tfpp::detail {
 

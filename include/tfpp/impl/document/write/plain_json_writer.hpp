@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/impl/base/compiler.hpp>
-#include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/output.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/base/text/escape.hpp>

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
-#include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/write/mistakes.hpp>
 #include <tfpp/impl/features/check/built_document.hpp>
 #include <tfpp/impl/features/check/built_lint.hpp>
@@ -19,7 +18,6 @@
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 

@@ -15,10 +15,8 @@
 #include <tfpp/impl/load/loss.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/save.hpp>
-#include <tfpp/write_hcl.hpp>
 
 #include <optional>
-#include <set>
 #include <string>
 #include <utility>
 #include <vector>

@@ -7,7 +7,6 @@
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/features/check/held_files.hpp>
-#include <tfpp/rules.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -7,7 +7,6 @@
 #include <tfpp/impl/features/check/built_mistakes.hpp>
 #include <tfpp/impl/features/check/directory_check.hpp>
 #include <tfpp/impl/load/loss.hpp>
-#include <tfpp/write_hcl.hpp>
 
 #include <algorithm>
 #include <cstddef>

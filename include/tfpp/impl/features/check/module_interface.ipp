@@ -7,9 +7,7 @@
 #include <tfpp/impl/load/schema/image_builder.hpp>
 
 #include <algorithm>
-#include <memory>
 #include <string>
-#include <string_view>
 #include <vector>
 
 namespace tfpp::detail {

@@ -1,15 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/access.hpp>
 #include <tfpp/diagnostic.hpp>
-#include <tfpp/file_kind.hpp>
 #include <tfpp/impl/features/check/module/module.hpp>
 #include <tfpp/impl/language/diagnostic/versioned_summaries.hpp>
 
 #include <optional>
-#include <string>
-#include <string_view>
 #include <utility>
 
 namespace tfpp::detail {

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/document.hpp>
-#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/memo.hpp>
 #include <tfpp/impl/base/memo_mutex.hpp>
 

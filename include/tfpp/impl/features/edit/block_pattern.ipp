@@ -5,8 +5,6 @@
 #include <tfpp/impl/document/view/block_address.hpp>
 #include <tfpp/impl/features/edit/block_pattern.hpp>
 
-#include <string_view>
-
 namespace tfpp::detail {
 
 TFPP_INLINE bool calls_module(const BlockView& call, std::string_view source) {

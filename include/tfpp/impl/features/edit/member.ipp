@@ -5,7 +5,6 @@
 #include <tfpp/api/features/edit/nested.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/attribute_positions.hpp>
-#include <tfpp/impl/document/model/body_object.hpp>
 #include <tfpp/impl/document/model/data_for_blocks.hpp>
 #include <tfpp/impl/document/model/emptied_blocks.hpp>
 #include <tfpp/impl/document/model/item_paths.hpp>

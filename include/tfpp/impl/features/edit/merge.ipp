@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/access.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/output.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
@@ -12,8 +11,6 @@
 #include <tfpp/impl/features/edit/filter.hpp>
 #include <tfpp/merge.hpp>
 
-#include <cstddef>
-#include <cstdint>
 #include <string>
 #include <utility>
 #include <vector>

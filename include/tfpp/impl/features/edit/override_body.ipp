@@ -8,11 +8,6 @@
 #include <tfpp/impl/features/edit/filter.hpp>
 #include <tfpp/impl/features/edit/override_body.hpp>
 
-#include <string>
-#include <string_view>
-#include <utility>
-#include <vector>
-
 namespace tfpp::detail {
 
 TFPP_INLINE OverriddenBody::OverriddenBody(BodyStore base, const BlockView& over,

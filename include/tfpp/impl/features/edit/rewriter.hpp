@@ -7,7 +7,6 @@
 #include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
 #include <tfpp/impl/document/view/block_walk.hpp>
-#include <tfpp/impl/document/view/walk.hpp>
 
 #include <cstddef>
 #include <optional>

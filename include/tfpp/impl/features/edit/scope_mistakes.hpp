@@ -4,17 +4,14 @@
 #include <tfpp/compare.hpp>
 #include <tfpp/impl/base/text/replaced_spans.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
-#include <tfpp/impl/document/model/emptied_blocks.hpp>
 #include <tfpp/impl/document/write/mistakes.hpp>
 #include <tfpp/impl/document/write/suspect_syntax.hpp>
 #include <tfpp/impl/features/edit/inserted_references.hpp>
 #include <tfpp/impl/features/edit/rewriter.hpp>
 
-#include <cstddef>
 #include <functional>
 #include <initializer_list>
 #include <map>
-#include <optional>
 #include <set>
 #include <string>
 #include <string_view>

@@ -3,7 +3,6 @@
 
 #include <tfpp/error.hpp>
 #include <tfpp/impl/evaluate/evaluator.hpp>
-#include <tfpp/impl/evaluate/linked/linked.hpp>
 #include <tfpp/impl/evaluate/mismatch.hpp>
 #include <tfpp/impl/evaluate/number_operations.hpp>
 #include <tfpp/impl/evaluate/quoted_text.hpp>

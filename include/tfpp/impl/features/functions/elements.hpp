@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar.hpp>
 #include <tfpp/impl/base/text/grapheme_cluster.hpp>
 #include <tfpp/impl/evaluate/convert.hpp>
 #include <tfpp/impl/evaluate/open_types.hpp>

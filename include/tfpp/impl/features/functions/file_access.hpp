@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/evaluate/scope.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/grammar.hpp>
 #include <tfpp/impl/base/utf8.hpp>

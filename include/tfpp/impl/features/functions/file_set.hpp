@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/evaluate/scope.hpp>
 #include <tfpp/impl/base/utf8.hpp>
 #include <tfpp/impl/features/functions/call.hpp>
 #include <tfpp/impl/features/functions/file_access.hpp>

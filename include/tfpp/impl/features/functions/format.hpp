@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar.hpp>
 #include <tfpp/impl/features/functions/call.hpp>
 #include <tfpp/impl/features/functions/coding.hpp>
 #include <tfpp/impl/features/functions/formatter.hpp>

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/api/base/text/number.hpp>
-#include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/base/text/json_string.hpp>
 #include <tfpp/impl/base/text/normalization.hpp>
 #include <tfpp/impl/features/functions/call.hpp>

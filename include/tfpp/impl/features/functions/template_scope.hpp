@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/evaluate/scope.hpp>
 #include <tfpp/impl/features/functions/evaluator/forwarding_scope.hpp>
 #include <tfpp/impl/features/functions/file_access.hpp>
 #include <tfpp/impl/language/grammar/function_table.hpp>

@@ -6,7 +6,6 @@
 #include <tfpp/impl/features/schemas/usage.hpp>
 #include <tfpp/schema_diff.hpp>
 
-#include <algorithm>
 #include <optional>
 #include <string>
 #include <utility>

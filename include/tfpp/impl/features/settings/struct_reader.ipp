@@ -6,12 +6,9 @@
 #include <tfpp/impl/features/settings/struct_reader.hpp>
 #include <tfpp/impl/load/data/data_file.hpp>
 
-#include <cstddef>
 #include <limits>
 #include <optional>
 #include <stdexcept>
-#include <string>
-#include <string_view>
 #include <type_traits>
 #include <utility>
 

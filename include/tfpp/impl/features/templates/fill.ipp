@@ -10,7 +10,6 @@
 #include <tfpp/impl/features/templates/conversion_trial.hpp>
 #include <tfpp/impl/features/templates/render/template_renderer.hpp>
 
-#include <cstddef>
 #include <cstdint>
 #include <string_view>
 

@@ -6,13 +6,7 @@
 #include <tfpp/impl/features/testing/guard_check.hpp>
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
 #include <map>
-#include <string>
-#include <string_view>
-#include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 

@@ -8,7 +8,6 @@
 #include <functional>
 #include <string>
 #include <utility>
-#include <vector>
 
 /// The matchers that hand a value to the program.
 namespace tfpp::detail {

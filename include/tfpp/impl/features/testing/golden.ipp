@@ -11,13 +11,11 @@
 #include <tfpp/impl/compare/secret_changes.hpp>
 #include <tfpp/impl/compare/secrets/secret_index.hpp>
 #include <tfpp/impl/features/testing/held_subject.hpp>
-#include <tfpp/save.hpp>
 #include <tfpp/write_hcl.hpp>
 
 #include <cstddef>
 #include <filesystem>
 #include <string>
-#include <string_view>
 #include <system_error>
 
 namespace tfpp {

@@ -17,7 +17,6 @@
 #include <tfpp/impl/features/testing/shape.hpp>
 
 #include <algorithm>
-#include <initializer_list>
 #include <map>
 #include <optional>
 #include <set>

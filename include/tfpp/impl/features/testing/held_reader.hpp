@@ -5,7 +5,6 @@
 #include <tfpp/impl/features/check/module/folders.hpp>
 #include <tfpp/impl/features/testing/held_subject.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
-#include <tfpp/load_directory.hpp>
 #include <tfpp/write.hpp>
 
 #include <cstddef>

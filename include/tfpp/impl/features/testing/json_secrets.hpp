@@ -3,18 +3,14 @@
 
 #include <tfpp/api/document/expr/visit.hpp>
 #include <tfpp/blocks/locals.hpp>
-#include <tfpp/impl/compare/secrets/secret_walk.hpp>
 #include <tfpp/impl/features/testing/subject_secrets.hpp>
 #include <tfpp/impl/features/testing/tested_value.hpp>
 
-#include <algorithm>
 #include <cstddef>
 #include <optional>
 #include <set>
-#include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 

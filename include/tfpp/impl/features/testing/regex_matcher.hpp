@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/api/document/expr/references.hpp>
-#include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/features/check/module/open_text.hpp>
 #include <tfpp/impl/features/testing/text_matchers.hpp>
 

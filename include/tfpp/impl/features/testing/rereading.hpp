@@ -3,14 +3,11 @@
 
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/printable.hpp>
-#include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/base/text/misspelling.hpp>
 #include <tfpp/impl/features/testing/tested_value.hpp>
 #include <tfpp/impl/language/grammar/provider_habits.hpp>
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
 #include <functional>
 #include <set>
 #include <string>

@@ -3,7 +3,6 @@
 
 #include <tfpp/api/features/testing/subject.hpp>
 #include <tfpp/impl/base/inline.hpp>
-#include <tfpp/rules.hpp>
 
 #include <string_view>
 

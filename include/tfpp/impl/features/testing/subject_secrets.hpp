@@ -6,13 +6,9 @@
 #include <tfpp/impl/features/check/stamp.hpp>
 #include <tfpp/impl/features/testing/tested_secrets.hpp>
 
-#include <algorithm>
-#include <cstddef>
 #include <functional>
 #include <memory>
-#include <set>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 

@@ -4,7 +4,6 @@
 #include <tfpp/access.hpp>
 #include <tfpp/api/evaluate/value.hpp>
 #include <tfpp/api/load/schema/item.hpp>
-#include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/document/view/path.hpp>
 #include <tfpp/impl/features/check/module/open_text.hpp>
 #include <tfpp/impl/features/testing/outcomes.hpp>

@@ -3,7 +3,6 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
-#include <tfpp/impl/base/text/byte_encodings.hpp>
 #include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/base/text/json_string.hpp>
 #include <tfpp/impl/compare/change_listener.hpp>
@@ -17,19 +16,11 @@
 #include <tfpp/impl/features/testing/tested_secrets.hpp>
 #include <tfpp/impl/features/testing/tested_value.hpp>
 #include <tfpp/impl/language/credentials/secret_lines.hpp>
-#include <tfpp/impl/language/credentials/secret_text.hpp>
 #include <tfpp/impl/language/grammar/default_switches.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
-#include <tfpp/impl/language/syntax/parser.hpp>
 
 #include <algorithm>
-#include <cstddef>
-#include <optional>
 #include <set>
-#include <string>
-#include <string_view>
-#include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 

@@ -7,11 +7,8 @@
 #include <tfpp/impl/base/text/trim.hpp>
 #include <tfpp/impl/language/credentials/excerpt_screen.hpp>
 #include <tfpp/impl/language/credentials/secret_text.hpp>
-#include <tfpp/rules.hpp>
 
 #include <algorithm>
-#include <cstddef>
-#include <string_view>
 
 namespace tfpp::detail {
 

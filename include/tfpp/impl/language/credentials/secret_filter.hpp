@@ -3,7 +3,6 @@
 
 #include <tfpp/impl/base/lean_map.hpp>
 #include <tfpp/impl/base/text/json_string.hpp>
-#include <tfpp/impl/base/utf8.hpp>
 
 #include <array>
 #include <cstddef>

@@ -3,10 +3,8 @@
 
 #include <tfpp/api/language/grammar/address_kind.hpp>
 #include <tfpp/grammar.hpp>
-#include <tfpp/impl/base/compiler.hpp>
 
 #include <cstddef>
-#include <cstdint>
 #include <string_view>
 
 /// The words that references and addresses start with, and what may follow each of them.

@@ -5,10 +5,6 @@
 #include <tfpp/impl/base/text/grapheme_cluster.hpp>
 #include <tfpp/impl/language/hcl/spacing.hpp>
 
-#include <cstddef>
-#include <string>
-#include <string_view>
-
 namespace tfpp::detail {
 
 TFPP_INLINE void Spacing::format(std::string_view text, std::string& out, const LineStyle& style) {

@@ -6,9 +6,7 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <cstdint>
 #include <limits>
-#include <string_view>
 #include <vector>
 
 namespace tfpp::detail {

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/api/document/view/value_reader.hpp>
-#include <tfpp/impl/document/tape/tape.hpp>
 #include <tfpp/impl/load/data/tables.hpp>
 
 #include <cstdint>

@@ -4,7 +4,6 @@
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/base/text/encoding.hpp>
-#include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/impl/document/view/value_path.hpp>
 #include <tfpp/impl/load/data/data_scalars.hpp>
 

@@ -11,12 +11,9 @@
 #include <tfpp/impl/load/data/table_data.hpp>
 #include <tfpp/impl/load/data/yaml_data.hpp>
 
-#include <cstddef>
-#include <initializer_list>
 #include <memory>
 #include <mutex>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 

@@ -5,12 +5,7 @@
 #include <tfpp/impl/load/data/tables.hpp>
 #include <tfpp/type.hpp>
 
-#include <cstddef>
 #include <optional>
-#include <source_location>
-#include <string>
-#include <string_view>
-#include <vector>
 
 namespace tfpp::detail {
 

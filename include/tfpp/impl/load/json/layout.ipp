@@ -6,11 +6,7 @@
 #include <tfpp/impl/load/json/layout.hpp>
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
-#include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 

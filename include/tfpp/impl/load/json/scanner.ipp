@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
-#include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/base/text/json_string.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/impl/load/json/lexer.hpp>
@@ -11,12 +10,9 @@
 #include <tfpp/impl/load/json/scanner.hpp>
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
 #include <limits>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <utility>
 
 namespace tfpp::detail {

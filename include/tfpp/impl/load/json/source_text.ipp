@@ -5,10 +5,7 @@
 #include <tfpp/impl/load/json/source_text.hpp>
 
 #include <algorithm>
-#include <cstddef>
 #include <iterator>
-#include <string>
-#include <string_view>
 #include <utility>
 
 namespace tfpp::detail {

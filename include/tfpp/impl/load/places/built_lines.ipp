@@ -9,14 +9,9 @@
 #include <tfpp/impl/load/places/built_lines.hpp>
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
-#include <optional>
-#include <source_location>
 #include <string>
 #include <unordered_map>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 

@@ -7,12 +7,7 @@
 #include <tfpp/impl/load/places/document_places.hpp>
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
-#include <optional>
 #include <string>
-#include <string_view>
-#include <vector>
 
 namespace tfpp::detail {
 

@@ -5,9 +5,7 @@
 #include <tfpp/impl/load/places/hcl_items.hpp>
 
 #include <algorithm>
-#include <cstddef>
 #include <string_view>
-#include <vector>
 
 namespace tfpp::detail {
 

@@ -6,9 +6,6 @@
 #include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/impl/load/places/item_places.hpp>
 
-#include <cstddef>
-#include <string_view>
-
 namespace tfpp::detail {
 
 TFPP_INLINE BodyItems items_of(BlockRef block) {

@@ -1,17 +1,14 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/access.hpp>
 #include <tfpp/api/load/schema/schemas.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/language/syntax/version_constraint.hpp>
 #include <tfpp/impl/load/schema/built_in.hpp>
 #include <tfpp/impl/load/schema/sensitive_arguments.hpp>
 
-#include <cstddef>
 #include <cstdint>
 #include <map>
-#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>

@@ -1,17 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/language/syntax/version_matching.hpp>
 #include <tfpp/impl/load/schema/module_schemas.hpp>
 #include <tfpp/impl/load/schema/provider_source.hpp>
 #include <tfpp/impl/load/schema/sensitive_search.hpp>
 
 #include <algorithm>
-#include <memory>
-#include <optional>
-#include <string>
-#include <string_view>
 
 namespace tfpp::detail {
 

@@ -9,8 +9,6 @@
 #include <charconv>
 #include <cstddef>
 #include <cstdint>
-#include <string>
-#include <string_view>
 #include <system_error>
 #include <vector>
 

@@ -5,7 +5,6 @@
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/language/credentials/excerpt_screen.hpp>
 
-#include <cstddef>
 #include <memory>
 #include <optional>
 #include <string>

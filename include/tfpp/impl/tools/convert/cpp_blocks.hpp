@@ -18,7 +18,6 @@
 #include <set>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 namespace tfpp::detail::cpp {

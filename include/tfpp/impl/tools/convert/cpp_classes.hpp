@@ -5,7 +5,6 @@
 #include <tfpp/impl/tools/convert/cpp_names.hpp>
 
 #include <algorithm>
-#include <iterator>
 #include <string>
 #include <string_view>
 

@@ -4,7 +4,6 @@
 #include <tfpp/api/document/expr/references.hpp>
 #include <tfpp/impl/document/expr/loop.hpp>
 #include <tfpp/impl/language/grammar/function_table.hpp>
-#include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/impl/language/syntax/printer.hpp>
 #include <tfpp/impl/tools/convert/cpp_comments.hpp>
 #include <tfpp/impl/tools/convert/cpp_getters.hpp>

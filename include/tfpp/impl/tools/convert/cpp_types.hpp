@@ -4,7 +4,6 @@
 #include <tfpp/impl/tools/convert/cpp_expressions.hpp>
 #include <tfpp/type.hpp>
 
-#include <cstddef>
 #include <optional>
 #include <set>
 #include <string>

@@ -9,12 +9,6 @@
 #include <tfpp/impl/tools/moves/surroundings.hpp>
 
 #include <algorithm>
-#include <cstddef>
-#include <optional>
-#include <string>
-#include <string_view>
-#include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 

@@ -4,7 +4,6 @@
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/features/check/module/value_references.hpp>
-#include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/language/grammar/built_ins.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/language/syntax/printer.hpp>

@@ -1,19 +1,14 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/access.hpp>
-#include <tfpp/api/evaluate/value.hpp>
 #include <tfpp/api/load/loaded_directory.hpp>
-#include <tfpp/impl/base/filesystem_path.hpp>
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/features/check/module/binding.hpp>
 #include <tfpp/impl/features/check/module/folders.hpp>
 #include <tfpp/impl/tools/moves/file_index.hpp>
-#include <tfpp/impl/tools/moves/folder_entries.hpp>
 #include <tfpp/source_map.hpp>
 
-#include <filesystem>
 #include <functional>
 #include <map>
 #include <memory>
@@ -21,7 +16,6 @@
 #include <set>
 #include <string>
 #include <string_view>
-#include <system_error>
 
 namespace tfpp::detail {
 

@@ -5,7 +5,6 @@
 #include <tfpp/impl/tools/moves/root_version.hpp>
 #include <tfpp/load.hpp>
 
-#include <algorithm>
 #include <cstddef>
 #include <map>
 #include <optional>

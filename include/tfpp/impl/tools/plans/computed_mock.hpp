@@ -3,7 +3,6 @@
 
 #include <tfpp/api/tools/plans/mocks.hpp>
 #include <tfpp/impl/evaluate/text_parts.hpp>
-#include <tfpp/impl/features/check/module/value_references.hpp>
 #include <tfpp/impl/features/functions/evaluator/value_evaluator.hpp>
 #include <tfpp/impl/language/grammar/address_words.hpp>
 #include <tfpp/impl/tools/plans/mock_values.hpp>

@@ -6,7 +6,6 @@
 #include <tfpp/impl/tools/plans/plan_writer.hpp>
 
 #include <cstddef>
-#include <vector>
 
 namespace tfpp::detail {
 

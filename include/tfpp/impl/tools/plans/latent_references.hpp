@@ -7,7 +7,6 @@
 #include <tfpp/impl/language/grammar/address_words.hpp>
 
 #include <optional>
-#include <string_view>
 
 namespace tfpp::detail {
 

@@ -9,7 +9,6 @@
 #include <tfpp/impl/features/check/instances/addresses.hpp>
 #include <tfpp/impl/features/check/module/module.hpp>
 #include <tfpp/impl/features/check/module/value_references.hpp>
-#include <tfpp/impl/features/functions/evaluator/value_evaluator.hpp>
 #include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/language/syntax/address/address_pattern.hpp>
 #include <tfpp/impl/language/syntax/address/provider_name.hpp>

@@ -14,7 +14,6 @@
 #include <tfpp/impl/tools/plans/plan_providers.hpp>
 #include <tfpp/impl/tools/plans/plan_tree.hpp>
 #include <tfpp/impl/tools/plans/plan_writer.hpp>
-#include <tfpp/impl/tools/plans/reader.hpp>
 
 #include <cstddef>
 #include <map>

@@ -9,14 +9,12 @@
 #include <tfpp/impl/tools/plans/test_comparison.hpp>
 #include <tfpp/load.hpp>
 
-#include <algorithm>
 #include <functional>
 #include <list>
 #include <memory>
 #include <optional>
 #include <set>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 

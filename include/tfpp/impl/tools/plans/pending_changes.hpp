@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/impl/features/check/instances/addresses.hpp>
-#include <tfpp/impl/features/check/instances/instance_scope.hpp>
 #include <tfpp/impl/features/check/module/referenced_block.hpp>
 #include <tfpp/impl/features/check/module/value_references.hpp>
 #include <tfpp/impl/tools/plans/plan_imports.hpp>

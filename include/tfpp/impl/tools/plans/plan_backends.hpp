@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/features/check/rules/backend_settings.hpp>
 #include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/tools/plans/plan_context.hpp>

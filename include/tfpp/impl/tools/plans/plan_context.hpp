@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/features/check/module/binding.hpp>
 #include <tfpp/impl/features/check/rules/typed_values.hpp>
 #include <tfpp/impl/tools/plans/plan_expression.hpp>
 #include <tfpp/impl/tools/plans/plan_state.hpp>

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/api/document/expr/native.hpp>
-#include <tfpp/impl/features/check/module/views.hpp>
 #include <tfpp/impl/tools/plans/mock_values.hpp>
 
 #include <algorithm>

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/features/check/module/used_providers.hpp>
 #include <tfpp/impl/language/syntax/version_matching.hpp>
 #include <tfpp/impl/tools/plans/plan_context.hpp>
 

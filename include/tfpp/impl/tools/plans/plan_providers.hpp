@@ -5,12 +5,9 @@
 #include <tfpp/impl/tools/plans/plan_writer.hpp>
 #include <tfpp/impl/tools/plans/planned_body.hpp>
 
-#include <algorithm>
 #include <cstddef>
 #include <set>
 #include <string>
-#include <string_view>
-#include <utility>
 #include <vector>
 
 namespace tfpp::detail {

@@ -5,7 +5,6 @@
 #include <tfpp/impl/tools/plans/mock_table.hpp>
 #include <tfpp/impl/tools/plans/plan_report.hpp>
 
-#include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <map>

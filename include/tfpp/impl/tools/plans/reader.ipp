@@ -9,7 +9,6 @@
 #include <cstddef>
 #include <initializer_list>
 #include <map>
-#include <string>
 #include <string_view>
 #include <utility>
 #include <vector>

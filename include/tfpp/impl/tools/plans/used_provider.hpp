@@ -4,10 +4,8 @@
 #include <tfpp/impl/features/check/instances/instance_tree.hpp>
 #include <tfpp/impl/features/check/module/provider_inheritance.hpp>
 
-#include <algorithm>
 #include <optional>
 #include <string>
-#include <string_view>
 
 namespace tfpp::detail {
 

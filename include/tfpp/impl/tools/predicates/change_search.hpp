@@ -7,7 +7,6 @@
 #include <tfpp/impl/features/testing/block_search.hpp>
 #include <tfpp/impl/features/testing/guard_check.hpp>
 #include <tfpp/impl/features/testing/narrowing.hpp>
-#include <tfpp/impl/load/schema/built_in.hpp>
 #include <tfpp/impl/tools/predicates/change_index.hpp>
 #include <tfpp/impl/tools/predicates/changed_object.hpp>
 #include <tfpp/impl/tools/predicates/object_context.hpp>
@@ -17,11 +16,9 @@
 #include <algorithm>
 #include <cstddef>
 #include <deque>
-#include <initializer_list>
 #include <map>
 #include <memory>
 #include <optional>
-#include <set>
 #include <string>
 #include <string_view>
 #include <utility>

@@ -8,11 +8,9 @@
 #include <tfpp/impl/tools/predicates/configured.hpp>
 
 #include <algorithm>
-#include <cstddef>
 #include <map>
 #include <memory>
 #include <set>
-#include <string>
 #include <string_view>
 #include <vector>
 

@@ -3,7 +3,6 @@
 
 #include <tfpp/impl/features/testing/shape.hpp>
 #include <tfpp/impl/features/testing/tested_value.hpp>
-#include <tfpp/impl/load/schema/module_schemas.hpp>
 #include <tfpp/impl/tools/predicates/plan_sources.hpp>
 
 #include <algorithm>

@@ -12,7 +12,6 @@
 #include <algorithm>
 #include <cstddef>
 #include <deque>
-#include <initializer_list>
 #include <memory>
 #include <set>
 #include <string>

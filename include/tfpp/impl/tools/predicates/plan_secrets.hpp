@@ -9,7 +9,6 @@
 #include <tfpp/impl/tools/predicates/changed_object.hpp>
 #include <tfpp/variable_values.hpp>
 
-#include <algorithm>
 #include <memory>
 #include <string_view>
 #include <vector>

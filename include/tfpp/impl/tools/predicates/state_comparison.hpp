@@ -5,7 +5,6 @@
 #include <tfpp/impl/tools/projects/states/root_state.hpp>
 
 #include <algorithm>
-#include <map>
 #include <optional>
 #include <string>
 

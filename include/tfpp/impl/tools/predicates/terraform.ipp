@@ -3,14 +3,10 @@
 
 #include <tfpp/api/tools/predicates/terraform.hpp>
 #include <tfpp/impl/base/inline.hpp>
-#include <tfpp/impl/features/check/held_files.hpp>
 #include <tfpp/impl/language/grammar/backend_settings.hpp>
-#include <tfpp/impl/tools/moves/root_version.hpp>
 #include <tfpp/impl/tools/projects/coverage.hpp>
-#include <tfpp/impl/tools/projects/folder_content.hpp>
 #include <tfpp/impl/tools/projects/staging.hpp>
 #include <tfpp/impl/tools/projects/states/shared_states.hpp>
-#include <tfpp/write_hcl.hpp>
 
 #include <algorithm>
 #include <filesystem>

@@ -4,8 +4,6 @@
 #include <tfpp/impl/load/schema/built_in.hpp>
 #include <tfpp/impl/tools/predicates/plan_gaps.hpp>
 
-#include <algorithm>
-#include <cstddef>
 #include <string>
 #include <string_view>
 #include <vector>

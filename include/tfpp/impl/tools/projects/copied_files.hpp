@@ -4,7 +4,6 @@
 // What `ProjectFolder::copy` takes from a directory tree.
 
 #include <tfpp/file_kind.hpp>
-#include <tfpp/grammar.hpp>
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/base/replacement_file.hpp>

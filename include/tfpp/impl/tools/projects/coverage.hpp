@@ -4,7 +4,6 @@
 #include <tfpp/impl/tools/moves/containers.hpp>
 #include <tfpp/impl/tools/projects/assembly.hpp>
 
-#include <algorithm>
 #include <map>
 #include <set>
 #include <string>

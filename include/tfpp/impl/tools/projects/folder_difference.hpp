@@ -5,11 +5,9 @@
 #include <tfpp/impl/compare/secret_changes.hpp>
 #include <tfpp/impl/tools/projects/assembly.hpp>
 #include <tfpp/impl/tools/projects/staging.hpp>
-#include <tfpp/schema.hpp>
 
 #include <map>
 #include <string>
-#include <vector>
 
 namespace tfpp::detail {
 

@@ -5,8 +5,6 @@
 #include <tfpp/impl/tools/projects/hand_written.hpp>
 #include <tfpp/impl/tools/projects/real_path.hpp>
 
-#include <algorithm>
-#include <cstddef>
 #include <filesystem>
 #include <map>
 #include <set>

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/access.hpp>
 #include <tfpp/impl/features/check/module/computed_sources.hpp>
 #include <tfpp/impl/features/check/module/folders.hpp>
 #include <tfpp/impl/features/check/module/null_search.hpp>
 #include <tfpp/impl/features/check/module/value_references.hpp>
-#include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 
 #include <cstddef>
 #include <deque>

@@ -10,7 +10,6 @@
 #include <tfpp/impl/tools/projects/paths.hpp>
 #include <tfpp/impl/tools/projects/project_check.hpp>
 
-#include <algorithm>
 #include <cstddef>
 #include <list>
 #include <map>

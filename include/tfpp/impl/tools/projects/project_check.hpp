@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/api/features/check/options.hpp>
-#include <tfpp/check.hpp>
 #include <tfpp/impl/features/check/built_mistakes.hpp>
 #include <tfpp/impl/features/check/directory_check.hpp>
 #include <tfpp/impl/features/check/held_files.hpp>
@@ -18,7 +17,6 @@
 #include <tfpp/impl/tools/projects/staging.hpp>
 #include <tfpp/impl/tools/projects/states/shared_states.hpp>
 
-#include <algorithm>
 #include <map>
 #include <set>
 #include <source_location>

@@ -6,7 +6,6 @@
 #include <tfpp/impl/features/check/instances/addresses.hpp>
 #include <tfpp/impl/language/credentials/secret_text.hpp>
 
-#include <algorithm>
 #include <map>
 #include <optional>
 #include <string>

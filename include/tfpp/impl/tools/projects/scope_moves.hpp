@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/access.hpp>
 #include <tfpp/blocks/changes.hpp>
 #include <tfpp/impl/load/schema/module_schemas.hpp>
 #include <tfpp/impl/tools/moves/root_version.hpp>

@@ -10,9 +10,7 @@
 #include <tfpp/load_directory.hpp>
 #include <tfpp/temporary_directory.hpp>
 
-#include <filesystem>
 #include <map>
-#include <memory>
 #include <optional>
 #include <string>
 #include <utility>

@@ -10,11 +10,8 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <filesystem>
 #include <fstream>
-#include <map>
 #include <memory>
-#include <string>
 #include <string_view>
 #include <utility>
 

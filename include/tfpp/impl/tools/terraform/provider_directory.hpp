@@ -11,7 +11,6 @@
 #include <tfpp/document.hpp>
 #include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/tools/terraform/text_output.hpp>
-#include <tfpp/save.hpp>
 #include <tfpp/write_hcl.hpp>
 
 #include <cstddef>

@@ -12,7 +12,6 @@
 #include <tfpp/impl/tools/terraform/input_variables.hpp>
 #include <tfpp/impl/tools/terraform/provider_directory.hpp>
 #include <tfpp/impl/tools/terraform/verdicts.hpp>
-#include <tfpp/write_hcl.hpp>
 
 #include <filesystem>
 #include <functional>

@@ -10,8 +10,6 @@
 #include <tfpp/impl/language/grammar/tables/tests.hpp>
 #include <tfpp/impl/language/grammar/tables/values.hpp>
 
-#include <cstddef>
-
 /// Rows for whole files. Every other row of the grammar is reachable from a file's row.
 namespace tfpp {
 namespace TFPP_VISIBLE grammar {

@@ -5,11 +5,7 @@
 #include <tfpp/impl/features/check/module/computed_sources.hpp>
 #include <tfpp/impl/features/check/module/value_references.hpp>
 
-#include <cstddef>
-#include <optional>
-#include <string>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 

@@ -12,14 +12,8 @@
 #include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/language/syntax/version_constraint.hpp>
 
-#include <algorithm>
 #include <filesystem>
-#include <optional>
-#include <string>
-#include <string_view>
 #include <system_error>
-#include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 

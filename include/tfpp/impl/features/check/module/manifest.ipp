@@ -9,8 +9,6 @@
 #include <tfpp/impl/features/check/module/manifest.hpp>
 
 #include <algorithm>
-#include <string>
-#include <string_view>
 #include <utility>
 
 namespace tfpp::detail {

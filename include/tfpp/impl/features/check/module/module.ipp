@@ -6,12 +6,7 @@
 #include <tfpp/impl/features/check/module/report.hpp>
 #include <tfpp/impl/load/schema/provider_source.hpp>
 
-#include <memory>
-#include <optional>
-#include <string>
-#include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 

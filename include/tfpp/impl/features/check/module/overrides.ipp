@@ -4,8 +4,6 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/features/check/module/overrides.hpp>
 
-#include <string>
-#include <string_view>
 #include <vector>
 
 namespace tfpp::detail {

@@ -5,10 +5,7 @@
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/features/check/module/schema_types.hpp>
 
-#include <algorithm>
 #include <cstddef>
-#include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/features/check/module/referenced_block.hpp>
 #include <tfpp/impl/features/check/module/report.hpp>
 #include <tfpp/impl/features/check/module/scope.hpp>
@@ -9,12 +8,6 @@
 #include <tfpp/impl/load/schema/provider_source.hpp>
 
 #include <algorithm>
-#include <cstddef>
-#include <optional>
-#include <string>
-#include <string_view>
-#include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 

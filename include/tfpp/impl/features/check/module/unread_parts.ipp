@@ -4,11 +4,8 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/features/check/module/unread_parts.hpp>
 
-#include <cstddef>
 #include <cstdint>
 #include <optional>
-#include <string_view>
-#include <utility>
 
 namespace tfpp::detail {
 

@@ -7,8 +7,6 @@
 #include <functional>
 #include <optional>
 #include <set>
-#include <string>
-#include <string_view>
 #include <unordered_map>
 #include <utility>
 

@@ -4,7 +4,6 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/features/check/module/used_providers.hpp>
 
-#include <string>
 #include <string_view>
 
 namespace tfpp::detail {

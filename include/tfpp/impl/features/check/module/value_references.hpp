@@ -3,16 +3,13 @@
 
 // Finds the expressions and references in an argument's value.
 
-#include <tfpp/api/document/expr/references.hpp>
 #include <tfpp/impl/document/expr/reference_walk.hpp>
 #include <tfpp/impl/features/check/module/views.hpp>
 #include <tfpp/impl/language/grammar/function_table.hpp>
 #include <tfpp/impl/language/grammar/type_keywords.hpp>
 
 #include <optional>
-#include <string_view>
 #include <unordered_set>
-#include <vector>
 
 namespace tfpp::detail {
 

@@ -5,7 +5,6 @@
 #include <tfpp/impl/features/check/module/target_address.hpp>
 #include <tfpp/impl/features/check/rules/rule_check.hpp>
 
-#include <cstddef>
 #include <map>
 #include <optional>
 #include <string>

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/document/expr/reference_walk.hpp>
 #include <tfpp/impl/features/check/module/referenced_block.hpp>
-#include <tfpp/impl/features/check/module/scope.hpp>
 #include <tfpp/impl/features/check/rules/references.hpp>
 #include <tfpp/impl/features/check/rules/rule_check.hpp>
 
@@ -11,7 +9,6 @@
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 

@@ -10,7 +10,6 @@
 #include <tfpp/impl/features/check/rules/typed_values.hpp>
 
 #include <cstddef>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <unordered_set>

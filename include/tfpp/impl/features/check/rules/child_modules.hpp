@@ -8,17 +8,14 @@
 #include <tfpp/impl/features/check/module/folders.hpp>
 #include <tfpp/impl/features/check/module/install_advice.hpp>
 #include <tfpp/impl/features/check/module/module.hpp>
-#include <tfpp/impl/features/check/module/overrides.hpp>
 #include <tfpp/impl/features/check/rules/module_source.hpp>
 #include <tfpp/impl/features/check/rules/passed_providers.hpp>
 #include <tfpp/impl/features/check/rules/rule_check.hpp>
 #include <tfpp/impl/features/functions/evaluator/certain_references.hpp>
-#include <tfpp/impl/language/grammar/address_words.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 #include <tfpp/impl/load/summaries.hpp>
 
 #include <cstddef>
-#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>

@@ -7,7 +7,6 @@
 #include <tfpp/impl/features/check/rules/rule_check.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 
-#include <cstddef>
 #include <string_view>
 
 namespace tfpp::detail {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/document/expr/references.hpp>
-#include <tfpp/impl/document/expr/reference_walk.hpp>
 #include <tfpp/impl/features/check/module/dependency_graph.hpp>
 #include <tfpp/impl/features/check/module/overrides.hpp>
 #include <tfpp/impl/features/check/module/provider_inheritance.hpp>

@@ -1,17 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/document/expr/references.hpp>
-#include <tfpp/impl/document/expr/reference_walk.hpp>
-#include <tfpp/impl/features/check/module/overrides.hpp>
 #include <tfpp/impl/features/check/rules/rule_check.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 
 #include <cstddef>
 #include <string>
-#include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 

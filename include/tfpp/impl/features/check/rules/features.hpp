@@ -5,14 +5,12 @@
 #include <tfpp/api/language/grammar/feature_versions.hpp>
 #include <tfpp/api/language/grammar/function_versions.hpp>
 #include <tfpp/api/language/grammar/version_text.hpp>
-#include <tfpp/impl/document/expr/reference_walk.hpp>
 #include <tfpp/impl/features/check/rules/rule_check.hpp>
 #include <tfpp/impl/language/grammar/address_words.hpp>
 #include <tfpp/impl/language/grammar/built_ins.hpp>
 #include <tfpp/impl/language/syntax/type_default.hpp>
 
 #include <string_view>
-#include <vector>
 
 namespace tfpp::detail {
 

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/impl/base/text/misspelling.hpp>
-#include <tfpp/impl/features/check/module/binding.hpp>
 #include <tfpp/impl/features/check/rules/rule_check.hpp>
 #include <tfpp/impl/features/functions/evaluator/discarded_attributes.hpp>
 

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/api/document/expr/references.hpp>
-#include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/base/text/misspelling.hpp>
 #include <tfpp/impl/features/check/rules/reference_text.hpp>
 #include <tfpp/impl/features/check/rules/rule_check.hpp>

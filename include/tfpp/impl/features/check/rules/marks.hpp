@@ -4,14 +4,10 @@
 #include <tfpp/api/language/grammar/feature_versions.hpp>
 #include <tfpp/api/language/grammar/version_text.hpp>
 #include <tfpp/impl/features/check/module/declared_values.hpp>
-#include <tfpp/impl/features/check/module/overrides.hpp>
-#include <tfpp/impl/features/check/module/scope.hpp>
 #include <tfpp/impl/features/check/module/value_references.hpp>
 #include <tfpp/impl/features/check/rules/rule_check.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 
-#include <optional>
-#include <string>
 #include <string_view>
 #include <utility>
 

@@ -4,7 +4,6 @@
 #include <tfpp/impl/features/check/rules/given_values.hpp>
 #include <tfpp/impl/features/check/rules/rule_check.hpp>
 
-#include <memory>
 #include <string_view>
 #include <unordered_map>
 #include <unordered_set>

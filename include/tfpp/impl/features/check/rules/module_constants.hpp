@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/document/expr/references.hpp>
 #include <tfpp/impl/document/expr/reference_walk.hpp>
-#include <tfpp/impl/features/check/module/overrides.hpp>
 #include <tfpp/impl/features/check/module/unknown_value.hpp>
 #include <tfpp/impl/features/check/module/value_references.hpp>
 #include <tfpp/impl/features/check/rules/rule_check.hpp>

@@ -5,7 +5,6 @@
 #include <tfpp/impl/features/check/rules/rule_check.hpp>
 
 #include <optional>
-#include <string>
 #include <string_view>
 
 namespace tfpp::detail {

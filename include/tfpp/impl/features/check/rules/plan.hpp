@@ -7,13 +7,11 @@
 #include <tfpp/impl/features/check/rules/marks.hpp>
 #include <tfpp/impl/features/check/rules/rule_check.hpp>
 #include <tfpp/impl/features/check/rules/typed_values.hpp>
-#include <tfpp/impl/language/grammar/address_words.hpp>
 #include <tfpp/impl/load/places/document_places.hpp>
 
 #include <cstddef>
 #include <optional>
 #include <set>
-#include <string>
 #include <string_view>
 #include <tuple>
 #include <unordered_set>

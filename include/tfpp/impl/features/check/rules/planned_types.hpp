@@ -4,9 +4,7 @@
 #include <tfpp/impl/evaluate/mismatch.hpp>
 #include <tfpp/impl/features/check/instances/instances.hpp>
 #include <tfpp/impl/features/check/module/harmless_references.hpp>
-#include <tfpp/impl/features/check/module/overrides.hpp>
 #include <tfpp/impl/features/check/module/plan_knowledge.hpp>
-#include <tfpp/impl/features/check/module/scope.hpp>
 #include <tfpp/impl/features/check/module/value_references.hpp>
 #include <tfpp/impl/features/check/rules/planned_operands.hpp>
 #include <tfpp/impl/features/check/rules/rule_check.hpp>

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/api/language/grammar/feature_versions.hpp>
-#include <tfpp/impl/features/check/module/used_providers.hpp>
 #include <tfpp/impl/features/check/rules/rule_check.hpp>
 #include <tfpp/impl/language/grammar/built_ins.hpp>
 #include <tfpp/impl/language/syntax/version_matching.hpp>

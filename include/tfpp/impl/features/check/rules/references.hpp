@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/document/expr/references.hpp>
 #include <tfpp/api/language/grammar/feature_versions.hpp>
-#include <tfpp/impl/document/expr/reference_walk.hpp>
 #include <tfpp/impl/features/check/module/referenced_block.hpp>
 #include <tfpp/impl/features/check/module/value_references.hpp>
 #include <tfpp/impl/features/check/rules/encryption.hpp>
@@ -15,7 +13,6 @@
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 

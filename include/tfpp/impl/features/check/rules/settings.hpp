@@ -9,7 +9,6 @@
 #include <tfpp/impl/language/syntax/version_matching.hpp>
 
 #include <string>
-#include <string_view>
 
 namespace tfpp::detail {
 

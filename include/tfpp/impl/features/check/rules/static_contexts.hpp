@@ -3,12 +3,10 @@
 
 #include <tfpp/impl/document/expr/reference_walk.hpp>
 #include <tfpp/impl/features/check/module/referenced_block.hpp>
-#include <tfpp/impl/features/check/module/scope.hpp>
 #include <tfpp/impl/features/check/module/value_references.hpp>
 #include <tfpp/impl/features/check/rules/rule_check.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 
-#include <cstddef>
 #include <string>
 #include <string_view>
 #include <unordered_map>

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/document/expr/references.hpp>
 #include <tfpp/api/document/expr/visit.hpp>
-#include <tfpp/impl/document/expr/reference_walk.hpp>
 #include <tfpp/impl/features/check/module/value_references.hpp>
 #include <tfpp/impl/features/check/rules/features.hpp>
 #include <tfpp/impl/features/check/rules/module_source.hpp>
@@ -20,7 +18,6 @@
 #include <unordered_map>
 #include <unordered_set>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 

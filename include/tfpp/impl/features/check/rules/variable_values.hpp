@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/features/check/module/binding.hpp>
 #include <tfpp/impl/features/check/rules/deprecations.hpp>
 #include <tfpp/impl/features/check/rules/given_values.hpp>
 #include <tfpp/impl/features/check/rules/rule_check.hpp>

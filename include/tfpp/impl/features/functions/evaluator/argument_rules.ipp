@@ -7,7 +7,6 @@
 #include <tfpp/impl/language/grammar/backend_settings.hpp>
 
 #include <algorithm>
-#include <optional>
 #include <string>
 #include <utility>
 

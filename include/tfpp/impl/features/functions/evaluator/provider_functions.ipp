@@ -6,11 +6,6 @@
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/features/functions/evaluator/provider_functions.hpp>
 
-#include <string>
-#include <string_view>
-#include <utility>
-#include <vector>
-
 namespace tfpp::detail {
 
 TFPP_INLINE void ProviderFunctions::add(std::string_view name, std::string_view result,

@@ -9,10 +9,6 @@
 #include <tfpp/impl/language/syntax/type_default.hpp>
 
 #include <cstddef>
-#include <map>
-#include <memory>
-#include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 

@@ -4,7 +4,6 @@
 #include <tfpp/api/document/view/value_reader.hpp>
 #include <tfpp/evaluate.hpp>
 
-#include <string>
 #include <vector>
 
 namespace tfpp::detail {

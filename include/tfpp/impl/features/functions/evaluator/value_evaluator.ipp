@@ -3,7 +3,6 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/stack.hpp>
-#include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/document/view/text_role.hpp>
 #include <tfpp/impl/evaluate/convert.hpp>
 #include <tfpp/impl/evaluate/number_literal.hpp>
@@ -17,7 +16,6 @@
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 

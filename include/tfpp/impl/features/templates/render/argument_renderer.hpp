@@ -3,7 +3,6 @@
 
 #include <tfpp/impl/document/model/unlisted_blocks.hpp>
 #include <tfpp/impl/features/templates/render/argument_writer.hpp>
-#include <tfpp/impl/features/templates/render/definitions.hpp>
 #include <tfpp/impl/features/templates/render/dynamic_block_count.hpp>
 #include <tfpp/impl/features/templates/render/known_instances.hpp>
 

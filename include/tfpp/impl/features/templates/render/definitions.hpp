@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/document/view/block_walk.hpp>
 #include <tfpp/impl/features/functions/evaluator/argument_rules.hpp>
 #include <tfpp/impl/features/templates/instance_guard.hpp>
 #include <tfpp/impl/features/templates/render/render_errors.hpp>

@@ -7,7 +7,6 @@
 
 #include <cstddef>
 #include <optional>
-#include <string>
 
 /// Folds a condition that tests whether a block has instances:
 ///

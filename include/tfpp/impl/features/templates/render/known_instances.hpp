@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/impl/features/templates/render/definitions.hpp>
-#include <tfpp/impl/features/templates/render/instance_count_conditions.hpp>
 
 #include <cstddef>
 #include <optional>

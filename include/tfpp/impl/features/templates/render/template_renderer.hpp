@@ -9,7 +9,6 @@
 #include <tfpp/impl/features/templates/render/template_inputs.hpp>
 
 #include <cstddef>
-#include <cstdint>
 #include <string>
 #include <unordered_map>
 #include <unordered_set>

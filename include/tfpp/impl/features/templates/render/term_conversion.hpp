@@ -7,7 +7,6 @@
 #include <cstddef>
 #include <optional>
 #include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 

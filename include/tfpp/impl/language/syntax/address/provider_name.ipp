@@ -6,8 +6,6 @@
 #include <tfpp/impl/language/syntax/address/provider_name.hpp>
 #include <tfpp/impl/language/syntax/address/step_scanner.hpp>
 
-#include <string_view>
-
 namespace tfpp::detail {
 
 TFPP_INLINE ProviderName provider_name(std::string_view text) noexcept {

@@ -8,7 +8,6 @@
 #include <tfpp/impl/language/syntax/address/traversal.hpp>
 
 #include <cstdint>
-#include <string_view>
 
 namespace tfpp::detail {
 

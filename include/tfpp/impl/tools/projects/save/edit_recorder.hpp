@@ -7,8 +7,6 @@
 #include <tfpp/impl/tools/projects/save/state_succession.hpp>
 
 #include <algorithm>
-#include <cstddef>
-#include <map>
 #include <memory>
 #include <optional>
 #include <set>

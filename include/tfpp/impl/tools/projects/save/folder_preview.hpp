@@ -3,9 +3,7 @@
 
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/features/check/held_files.hpp>
-#include <tfpp/impl/features/check/module/folders.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
-#include <tfpp/impl/tools/moves/root_version.hpp>
 #include <tfpp/impl/tools/projects/save/saved_folder.hpp>
 #include <tfpp/temporary_directory.hpp>
 

@@ -15,8 +15,6 @@
 #include <set>
 #include <string>
 #include <string_view>
-#include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 

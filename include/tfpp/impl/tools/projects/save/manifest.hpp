@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/api/load/json_value.hpp>
-#include <tfpp/api/tools/moves/suggestions.hpp>
 #include <tfpp/impl/base/file_text.hpp>
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/tools/projects/paths.hpp>

@@ -4,7 +4,6 @@
 #include <tfpp/impl/base/lean_vector.hpp>
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/compare/secret_changes.hpp>
-#include <tfpp/impl/tools/projects/assembly.hpp>
 #include <tfpp/impl/tools/projects/save/file_difference.hpp>
 #include <tfpp/load.hpp>
 

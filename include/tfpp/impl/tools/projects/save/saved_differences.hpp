@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/compare.hpp>
 #include <tfpp/diff.hpp>
 #include <tfpp/impl/tools/projects/assembly.hpp>
 #include <tfpp/write_hcl.hpp>

@@ -2,11 +2,8 @@
 #pragma once
 
 #include <tfpp/edit.hpp>
-#include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/base/leftovers.hpp>
-#include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/tools/projects/assembly.hpp>
-#include <tfpp/impl/tools/projects/folder_access.hpp>
 #include <tfpp/impl/tools/projects/folder_reader.hpp>
 #include <tfpp/impl/tools/projects/save/folder_boundary.hpp>
 #include <tfpp/impl/tools/projects/save/manifest.hpp>

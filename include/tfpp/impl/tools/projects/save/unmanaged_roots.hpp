@@ -6,7 +6,6 @@
 #include <tfpp/impl/tools/projects/save/unmanaged_losses.hpp>
 #include <tfpp/impl/tools/projects/states/folder_states.hpp>
 #include <tfpp/impl/tools/projects/states/root_state.hpp>
-#include <tfpp/impl/tools/projects/states/shared_states.hpp>
 
 #include <algorithm>
 #include <initializer_list>

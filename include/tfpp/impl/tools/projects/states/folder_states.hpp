@@ -5,7 +5,6 @@
 #include <tfpp/impl/tools/projects/states/root_state.hpp>
 #include <tfpp/impl/tools/projects/states/shared_states.hpp>
 
-#include <cstddef>
 #include <map>
 #include <set>
 #include <string>

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/blocks/resource.hpp>
-#include <tfpp/impl/base/filesystem_path.hpp>
 #include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/tools/projects/states/connection_text.hpp>
 #include <tfpp/impl/tools/projects/states/root_backend.hpp>

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/access.hpp>
 #include <tfpp/api/tools/projects/folders.hpp>
 #include <tfpp/impl/tools/moves/root_version.hpp>
 #include <tfpp/impl/tools/projects/folder_content.hpp>

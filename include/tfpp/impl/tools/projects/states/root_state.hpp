@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/tools/moves/possible_losses.hpp>
 #include <tfpp/impl/tools/projects/folder_reader.hpp>
 #include <tfpp/impl/tools/projects/states/state_location.hpp>
