@@ -8,7 +8,6 @@
 #include "needed_files.hpp"
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/features/check/module/folders.hpp>
-#include <tfpp/impl/language/diagnostic/printed_text.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/tools/projects/folder_reader.hpp>
 

@@ -4,7 +4,6 @@
 #include "commands.hpp"
 #include "moved_comments.hpp"
 #include <tfpp/compare.hpp>
-#include <tfpp/impl/language/diagnostic/printed_text.hpp>
 
 #include <cstddef>
 #include <iostream>

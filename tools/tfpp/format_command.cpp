@@ -5,7 +5,6 @@
 #include <tfpp/load.hpp>
 #include <tfpp/rewrite.hpp>
 #include <tfpp/tfpp.hpp>
-#include <tfpp/verify.hpp>
 
 #include <filesystem>
 #include <iostream>

@@ -6,7 +6,6 @@
 
 #include <exception>
 #include <iostream>
-#include <map>
 #include <new>
 #include <sstream>
 #include <string>

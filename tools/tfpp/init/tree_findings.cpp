@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "tree_findings.hpp"
 
-#include "../files.hpp"
 #include "../outcome.hpp"
 #include "source_files.hpp"
 #include <tfpp/api/tools/terraform/program.hpp>

@@ -4,14 +4,6 @@
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/inline.hpp>
 
-#include <cstddef>
-#include <initializer_list>
-#include <source_location>
-#include <stdexcept>
-#include <string>
-#include <string_view>
-#include <vector>
-
 namespace tfpp {
 
 TFPP_NOINLINE TFPP_INLINE Error::Error(const std::string& message)

@@ -5,8 +5,6 @@
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/inline.hpp>
 
-#include <string>
-#include <string_view>
 #include <utility>
 
 namespace tfpp {

@@ -10,7 +10,6 @@
 #include <cstring>
 #include <new>
 #include <type_traits>
-#include <utility>
 
 /// The base layer: general-purpose utilities for all other layers.
 ///

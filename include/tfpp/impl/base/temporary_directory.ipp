@@ -6,7 +6,6 @@
 #include <tfpp/temporary_directory.hpp>
 
 #include <cerrno>
-#include <filesystem>
 #include <random>
 #include <string>
 #include <system_error>

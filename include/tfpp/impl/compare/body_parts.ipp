@@ -4,7 +4,6 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/compare/body_parts.hpp>
-#include <tfpp/impl/document/model/body_store.hpp>
 #include <tfpp/impl/document/write/backend_arguments.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
 

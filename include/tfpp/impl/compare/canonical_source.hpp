@@ -2,7 +2,6 @@
 // Normalizes provider source addresses for comparison.
 #pragma once
 
-#include <tfpp/grammar.hpp>
 #include <tfpp/impl/base/text/ascii_case.hpp>
 #include <tfpp/impl/document/tape/tape.hpp>
 

@@ -5,10 +5,6 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/printable.hpp>
 
-#include <cstddef>
-#include <string>
-#include <string_view>
-
 namespace tfpp::detail {
 
 TFPP_INLINE std::string change_line(const Change& change, std::string_view subject) {

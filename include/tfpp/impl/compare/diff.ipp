@@ -5,10 +5,6 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/compare/secret_changes.hpp>
 
-#include <string>
-#include <utility>
-#include <vector>
-
 /// Defines the functions declared in <tfpp/diff.hpp>.
 namespace tfpp {
 namespace detail {

@@ -5,10 +5,7 @@
 #include <tfpp/impl/base/output.hpp>
 #include <tfpp/impl/load/loss.hpp>
 #include <tfpp/verify.hpp>
-#include <tfpp/write.hpp>
 
-#include <string>
-#include <utility>
 #include <vector>
 
 namespace tfpp {

@@ -4,8 +4,6 @@
 #include <tfpp/api/evaluate/budget.hpp>
 #include <tfpp/impl/base/inline.hpp>
 
-#include <cstddef>
-
 namespace tfpp {
 
 TFPP_INLINE bool EvaluationBudget::spend(std::size_t steps) noexcept {

@@ -5,7 +5,6 @@
 #include <tfpp/impl/evaluate/linked/big_numbers.hpp>
 #include <tfpp/impl/evaluate/linked/decimal_digits.hpp>
 #include <tfpp/impl/evaluate/linked/linked.hpp>
-#include <tfpp/impl/evaluate/small_number.hpp>
 
 #include <cstddef>
 #include <optional>

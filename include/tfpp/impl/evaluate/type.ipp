@@ -5,12 +5,6 @@
 #include <tfpp/impl/base/inline.hpp>
 
 #include <algorithm>
-#include <cstddef>
-#include <memory>
-#include <string>
-#include <string_view>
-#include <utility>
-#include <vector>
 
 namespace tfpp {
 

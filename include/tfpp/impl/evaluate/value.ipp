@@ -8,13 +8,6 @@
 #include <tfpp/impl/evaluate/number_operations.hpp>
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
-#include <memory>
-#include <string>
-#include <string_view>
-#include <utility>
-#include <vector>
 
 namespace tfpp {
 

@@ -9,8 +9,6 @@
 #include <tfpp/impl/load/json/saved_output.hpp>
 #include <tfpp/impl/load/parse_value.hpp>
 
-#include <string>
-#include <string_view>
 #include <utility>
 
 namespace tfpp {

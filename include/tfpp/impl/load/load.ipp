@@ -11,8 +11,6 @@
 #include <tfpp/load.hpp>
 
 #include <cerrno>
-#include <string>
-#include <utility>
 
 namespace tfpp {
 

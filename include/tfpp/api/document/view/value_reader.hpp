@@ -5,7 +5,6 @@
 #include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/base/text_stream.hpp>
 #include <tfpp/impl/document/expr/value_from.hpp>
-#include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/type.hpp>
 #include <tfpp/value.hpp>
 #include <tfpp/write_options.hpp>

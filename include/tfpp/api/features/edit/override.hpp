@@ -3,7 +3,6 @@
 
 #include <tfpp/api/document/view/block_view.hpp>
 #include <tfpp/api/features/edit/override_problem.hpp>
-#include <tfpp/impl/language/grammar/override_rules.hpp>
 
 #include <vector>
 

@@ -4,8 +4,6 @@
 #include <tfpp/blocks/block.hpp>
 #include <tfpp/impl/base/inline.hpp>
 
-#include <string_view>
-
 namespace tfpp {
 
 TFPP_INLINE const grammar::BlockType& Block::row_of(std::string_view type) {

@@ -5,7 +5,6 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
 
-#include <source_location>
 #include <string_view>
 
 namespace tfpp {

@@ -5,10 +5,6 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/tape/tape_encoder.hpp>
 
-#include <initializer_list>
-#include <source_location>
-#include <string_view>
-
 namespace tfpp {
 
 TFPP_INLINE void Lifecycle::set_ignored(std::initializer_list<ValueView> attributes,

@@ -4,8 +4,6 @@
 #include <tfpp/blocks/meta_arguments.hpp>
 #include <tfpp/impl/base/inline.hpp>
 
-#include <string_view>
-
 namespace tfpp {
 
 TFPP_INLINE ProviderReference::ProviderReference(std::string_view local_name,

@@ -4,8 +4,6 @@
 #include <tfpp/blocks/mock_provider.hpp>
 #include <tfpp/impl/base/inline.hpp>
 
-#include <string_view>
-
 namespace tfpp {
 
 TFPP_INLINE ProviderReference MockProvider::ref() const {

@@ -4,9 +4,6 @@
 #include <tfpp/blocks/run.hpp>
 #include <tfpp/impl/base/inline.hpp>
 
-#include <initializer_list>
-#include <source_location>
-
 namespace tfpp {
 
 TFPP_INLINE Variables::Variables(std::initializer_list<MemberView> values,

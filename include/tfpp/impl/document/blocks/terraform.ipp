@@ -4,9 +4,6 @@
 #include <tfpp/blocks/terraform.hpp>
 #include <tfpp/impl/base/inline.hpp>
 
-#include <source_location>
-#include <string_view>
-
 namespace tfpp {
 
 TFPP_INLINE void Terraform::set_requirement(std::string_view local_name,

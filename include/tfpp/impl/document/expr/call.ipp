@@ -5,10 +5,6 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/expr/native_printer.hpp>
 
-#include <cstddef>
-#include <initializer_list>
-#include <string_view>
-
 namespace tfpp::detail {
 
 TFPP_INLINE Expr call(std::string_view name, std::initializer_list<const ValueView*> fixed,

@@ -5,11 +5,6 @@
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/base/inline.hpp>
 
-#include <cstddef>
-#include <cstdint>
-#include <string>
-#include <string_view>
-
 namespace tfpp {
 namespace detail {
 

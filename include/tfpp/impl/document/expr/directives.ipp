@@ -5,8 +5,6 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/expr/native_printer.hpp>
 
-#include <utility>
-
 namespace tfpp {
 
 TFPP_INLINE Expr template_if(const ValueView& condition, const ValueView& yes,

@@ -5,8 +5,6 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/language/syntax/native_text.hpp>
 
-#include <string>
-
 namespace tfpp {
 
 TFPP_INLINE std::string to_native(const Expr& e) {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/base/binary_state.hpp>
-
 #include <string_view>
 
 /// Names that stand in expressions for a while, and must not reach a file.

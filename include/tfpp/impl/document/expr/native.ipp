@@ -6,12 +6,6 @@
 #include <tfpp/impl/language/syntax/parser.hpp>
 #include <tfpp/impl/language/syntax/printer.hpp>
 
-#include <cstddef>
-#include <string>
-#include <string_view>
-#include <utility>
-#include <vector>
-
 namespace tfpp {
 namespace detail {
 

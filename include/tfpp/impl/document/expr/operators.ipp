@@ -6,7 +6,6 @@
 #include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/document/expr/native_printer.hpp>
 
-#include <string>
 #include <string_view>
 #include <utility>
 

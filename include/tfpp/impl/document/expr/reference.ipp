@@ -6,8 +6,6 @@
 #include <tfpp/impl/base/text/identifier.hpp>
 
 #include <cstddef>
-#include <initializer_list>
-#include <string_view>
 
 namespace tfpp::detail {
 

@@ -2,17 +2,11 @@
 #pragma once
 
 #include <tfpp/api/document/expr/template.hpp>
-#include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/document/expr/native_printer.hpp>
 
 #include <bit>
-#include <cstddef>
-#include <cstdint>
-#include <source_location>
 #include <string>
-#include <string_view>
-#include <utility>
 
 namespace tfpp {
 namespace detail {

@@ -7,13 +7,6 @@
 #include <tfpp/impl/language/syntax/type_printer.hpp>
 #include <tfpp/type.hpp>
 
-#include <cstddef>
-#include <initializer_list>
-#include <string>
-#include <string_view>
-#include <utility>
-#include <vector>
-
 namespace tfpp {
 namespace detail {
 

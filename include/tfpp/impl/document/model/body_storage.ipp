@@ -5,7 +5,6 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/impl/document/model/body_storage.hpp>
-#include <tfpp/impl/document/model/name_check.hpp>
 #include <tfpp/impl/document/tape/item_encoder.hpp>
 
 namespace tfpp::detail {

@@ -11,8 +11,6 @@
 #include <tfpp/impl/document/tape/tape_builder.hpp>
 
 #include <cstddef>
-#include <string>
-#include <string_view>
 
 namespace tfpp::detail {
 

@@ -12,12 +12,6 @@
 #include <tfpp/impl/document/model/settings_note.hpp>
 #include <tfpp/impl/document/tape/item_encoder.hpp>
 
-#include <cstddef>
-#include <cstdint>
-#include <optional>
-#include <string>
-#include <string_view>
-
 namespace tfpp {
 
 namespace detail {

@@ -3,7 +3,6 @@
 
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/exchange.hpp>
-#include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/base/system_memory.hpp>
 #include <tfpp/impl/base/text/short_text.hpp>
 #include <tfpp/impl/document/tape/cursor.hpp>

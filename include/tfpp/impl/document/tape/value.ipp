@@ -8,11 +8,6 @@
 #include <tfpp/impl/document/tape/value_comments.hpp>
 #include <tfpp/value.hpp>
 
-#include <cstddef>
-#include <cstdint>
-#include <initializer_list>
-#include <string_view>
-
 namespace tfpp {
 namespace detail {
 

@@ -7,9 +7,6 @@
 #include <tfpp/impl/document/tape/list_views.hpp>
 #include <tfpp/impl/document/typed/placement.hpp>
 
-#include <optional>
-#include <string_view>
-
 namespace tfpp::detail {
 
 /// Emits the elements of the list `before`, which may be a null cursor, followed by `last`.

@@ -5,7 +5,6 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/blocks/replacement.hpp>
 #include <tfpp/impl/document/model/body_object.hpp>
-#include <tfpp/impl/document/tape/list_views.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/impl/document/typed/placement.hpp>
 

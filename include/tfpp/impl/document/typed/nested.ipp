@@ -5,8 +5,6 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/generated_order.hpp>
 
-#include <string_view>
-
 namespace tfpp::detail {
 
 TFPP_INLINE bool provides(ItemRef item, std::string_view name) noexcept {

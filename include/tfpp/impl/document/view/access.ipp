@@ -8,10 +8,6 @@
 #include <tfpp/impl/document/view/block_walk.hpp>
 #include <tfpp/impl/document/view/label_pattern.hpp>
 
-#include <string>
-#include <string_view>
-#include <vector>
-
 namespace tfpp::detail {
 
 /// Returns the blocks for which `matches(block)` is true.

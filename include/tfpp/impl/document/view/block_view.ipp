@@ -14,12 +14,7 @@
 #include <tfpp/impl/document/view/block_address.hpp>
 
 #include <algorithm>
-#include <cstddef>
 #include <initializer_list>
-#include <source_location>
-#include <string>
-#include <string_view>
-#include <vector>
 
 namespace tfpp {
 

@@ -3,7 +3,6 @@
 
 #include <tfpp/api/document/view/block_view.hpp>
 #include <tfpp/debug.hpp>
-#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/ostream.hpp>
 

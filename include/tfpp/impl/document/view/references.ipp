@@ -6,9 +6,7 @@
 #include <tfpp/impl/document/view/block_address.hpp>
 #include <tfpp/impl/document/view/block_walk.hpp>
 
-#include <string>
 #include <string_view>
-#include <vector>
 
 namespace tfpp::detail {
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar.hpp>
 #include <tfpp/impl/document/tape/cursor.hpp>
 #include <tfpp/impl/document/tape/offset_index.hpp>
 

@@ -11,14 +11,7 @@
 #include <tfpp/impl/document/view/text_role.hpp>
 #include <tfpp/impl/document/write/json_value_writer.hpp>
 
-#include <cstddef>
-#include <cstdint>
 #include <initializer_list>
-#include <optional>
-#include <string>
-#include <string_view>
-#include <utility>
-#include <vector>
 
 namespace tfpp {
 

@@ -4,7 +4,6 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/document/model/argument_comments.hpp>
-#include <tfpp/impl/document/model/block_likeness.hpp>
 #include <tfpp/impl/document/tape/sorted_members.hpp>
 #include <tfpp/impl/document/write/block_check.hpp>
 #include <tfpp/impl/document/write/hcl_value_writer.hpp>

@@ -7,8 +7,6 @@
 #include <tfpp/impl/document/write/mistakes.hpp>
 #include <tfpp/ostream.hpp>
 
-#include <string>
-
 namespace tfpp::detail {
 
 TFPP_INLINE std::string printed_text(const ValueView& value) {

@@ -8,8 +8,6 @@
 #include <tfpp/save.hpp>
 
 #include <cstddef>
-#include <string>
-#include <string_view>
 
 namespace tfpp::detail {
 

@@ -8,8 +8,6 @@
 #include <tfpp/impl/document/write/stray_marks.hpp>
 #include <tfpp/write.hpp>
 
-#include <string>
-
 namespace tfpp {
 namespace detail {
 

@@ -8,8 +8,6 @@
 #include <tfpp/impl/document/write/stray_marks.hpp>
 #include <tfpp/write_hcl.hpp>
 
-#include <string>
-
 namespace tfpp::detail {
 
 TFPP_INLINE void write_hcl(Output& out, const Document& document, const WriteOptions& options) {

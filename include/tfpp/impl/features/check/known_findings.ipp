@@ -11,7 +11,6 @@
 #include <algorithm>
 #include <cstddef>
 #include <set>
-#include <string>
 #include <string_view>
 #include <utility>
 

@@ -4,8 +4,6 @@
 #include <tfpp/api/features/check/module_files.hpp>
 #include <tfpp/impl/base/inline.hpp>
 
-#include <initializer_list>
-
 namespace tfpp {
 
 TFPP_INLINE ModuleFiles::ModuleFiles(std::initializer_list<const Document*> documents) {

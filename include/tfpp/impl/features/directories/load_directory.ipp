@@ -6,10 +6,7 @@
 #include <tfpp/impl/features/directories/directory_with_schemas.hpp>
 #include <tfpp/load_directory.hpp>
 
-#include <optional>
-#include <string>
 #include <utility>
-#include <vector>
 
 namespace tfpp {
 

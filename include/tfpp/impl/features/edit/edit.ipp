@@ -14,11 +14,8 @@
 #include <tfpp/impl/features/edit/spread_settings.hpp>
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 

@@ -3,7 +3,6 @@
 
 #include <tfpp/api/document/view/value_reader.hpp>
 #include <tfpp/impl/document/model/block_likeness.hpp>
-#include <tfpp/impl/document/tape/list_views.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/value.hpp>
 

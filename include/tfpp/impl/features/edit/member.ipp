@@ -14,9 +14,6 @@
 #include <tfpp/impl/features/edit/member_setter.hpp>
 
 #include <cstddef>
-#include <optional>
-#include <string>
-#include <string_view>
 #include <vector>
 
 namespace tfpp::detail {

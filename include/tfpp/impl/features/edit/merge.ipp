@@ -11,9 +11,7 @@
 #include <tfpp/impl/features/edit/filter.hpp>
 #include <tfpp/merge.hpp>
 
-#include <string>
 #include <utility>
-#include <vector>
 
 namespace tfpp {
 

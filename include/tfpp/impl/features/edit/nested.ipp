@@ -12,12 +12,10 @@
 #include <tfpp/impl/document/model/json_comments.hpp>
 #include <tfpp/impl/document/model/unlisted_blocks.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
-#include <tfpp/impl/document/view/walk.hpp>
 #include <tfpp/impl/features/edit/marked_keys.hpp>
 
 #include <cstddef>
 #include <string>
-#include <string_view>
 #include <vector>
 
 namespace tfpp::detail {

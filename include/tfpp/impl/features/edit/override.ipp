@@ -4,7 +4,6 @@
 #include <tfpp/api/features/edit/override.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/block_origins.hpp>
-#include <tfpp/impl/document/tape/list_views.hpp>
 #include <tfpp/impl/document/view/document_editor.hpp>
 #include <tfpp/impl/document/view/typed_copy.hpp>
 #include <tfpp/impl/features/edit/filter.hpp>
@@ -17,7 +16,6 @@
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp {
 namespace detail {

@@ -7,9 +7,6 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <initializer_list>
-#include <source_location>
-#include <string>
 #include <vector>
 
 namespace tfpp {

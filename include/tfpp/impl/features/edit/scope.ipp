@@ -6,7 +6,6 @@
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/model/repeated_provider_meta.hpp>
 #include <tfpp/impl/document/view/document_editor.hpp>
-#include <tfpp/impl/document/write/stray_marks.hpp>
 #include <tfpp/impl/features/edit/rewriter.hpp>
 #include <tfpp/impl/features/edit/scope_mistakes.hpp>
 #include <tfpp/impl/language/syntax/address/instance_address.hpp>
@@ -15,15 +14,8 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <map>
-#include <memory>
 #include <optional>
-#include <set>
 #include <span>
-#include <string>
-#include <string_view>
-#include <utility>
-#include <vector>
 
 namespace tfpp {
 namespace detail {

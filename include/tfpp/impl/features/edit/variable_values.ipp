@@ -3,7 +3,6 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/expr/for_variables.hpp>
-#include <tfpp/impl/document/tape/tape_encoder.hpp>
 #include <tfpp/variable_values.hpp>
 
 namespace tfpp {

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/api/document/expr/native.hpp>
-#include <tfpp/api/document/expr/references.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/base/text/normalization.hpp>

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar.hpp>
 #include <tfpp/impl/features/rewrite/block_spacing.hpp>
 #include <tfpp/impl/language/hcl/body_parser.hpp>
 

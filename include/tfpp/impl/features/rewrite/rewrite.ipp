@@ -13,10 +13,6 @@
 #include <tfpp/impl/load/json/source_text.hpp>
 #include <tfpp/impl/load/summaries.hpp>
 #include <tfpp/rewrite.hpp>
-#include <tfpp/save.hpp>
-
-#include <string>
-#include <string_view>
 
 /// Defines the functions declared in <tfpp/rewrite.hpp>.
 namespace tfpp {

@@ -4,8 +4,6 @@
 #include <tfpp/api/features/schemas/change.hpp>
 #include <tfpp/impl/base/inline.hpp>
 
-#include <string>
-
 namespace tfpp {
 
 TFPP_INLINE std::string SchemaChange::address() const {

@@ -19,9 +19,6 @@
 #include <cstdint>
 #include <memory>
 #include <set>
-#include <string>
-#include <string_view>
-#include <utility>
 
 namespace tfpp {
 namespace detail {

@@ -7,9 +7,6 @@
 #include <tfpp/schema_diff.hpp>
 
 #include <optional>
-#include <string>
-#include <utility>
-#include <vector>
 
 namespace tfpp {
 

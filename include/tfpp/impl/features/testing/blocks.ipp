@@ -5,9 +5,6 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/features/testing/subject_search.hpp>
 
-#include <cstddef>
-#include <initializer_list>
-
 namespace tfpp::detail {
 
 TFPP_INLINE testing::Verdict judge_blocks(const testing::Subject& subject,

@@ -6,11 +6,7 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/features/testing/match_record.hpp>
 
-#include <cstddef>
-#include <string>
-#include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp::testing {
 

@@ -5,9 +5,6 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/features/testing/match_record.hpp>
 
-#include <string>
-#include <utility>
-
 namespace tfpp {
 namespace detail {
 

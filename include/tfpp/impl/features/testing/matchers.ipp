@@ -16,12 +16,7 @@
 #include <tfpp/impl/features/testing/value_matcher.hpp>
 
 #include <algorithm>
-#include <functional>
-#include <initializer_list>
 #include <memory>
-#include <string>
-#include <string_view>
-#include <utility>
 #include <vector>
 
 namespace tfpp {

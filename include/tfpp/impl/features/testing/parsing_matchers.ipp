@@ -7,7 +7,6 @@
 #include <tfpp/impl/features/testing/regex_matcher.hpp>
 
 #include <stdexcept>
-#include <string>
 
 namespace tfpp::testing {
 

@@ -9,7 +9,6 @@
 #include <tfpp/rules.hpp>
 
 #include <string>
-#include <string_view>
 #include <utility>
 
 namespace tfpp::testing {

@@ -6,10 +6,6 @@
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/document/view/label_pattern.hpp>
 
-#include <string>
-#include <string_view>
-#include <vector>
-
 namespace tfpp::testing {
 
 TFPP_INLINE Selector::Selector(std::string_view type, std::string_view root, std::string_view noun,

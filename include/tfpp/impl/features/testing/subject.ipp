@@ -4,8 +4,6 @@
 #include <tfpp/api/features/testing/subject.hpp>
 #include <tfpp/impl/base/inline.hpp>
 
-#include <string_view>
-
 namespace tfpp::testing {
 
 TFPP_INLINE Subject::Subject(const Document& document) : document_(&document) {

@@ -8,9 +8,7 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <string>
 #include <string_view>
-#include <utility>
 
 namespace tfpp {
 namespace detail {

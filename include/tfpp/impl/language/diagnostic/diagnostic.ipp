@@ -11,11 +11,6 @@
 #include <tfpp/impl/language/diagnostic/shown_line.hpp>
 
 #include <algorithm>
-#include <cstddef>
-#include <string>
-#include <string_view>
-#include <utility>
-#include <vector>
 
 namespace tfpp {
 

@@ -4,8 +4,6 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/rules.hpp>
 
-#include <string>
-
 namespace tfpp {
 
 TFPP_INLINE std::string Rule::page() const {

@@ -7,7 +7,6 @@
 #include <tfpp/impl/language/grammar/built_ins.hpp>
 
 #include <cstdint>
-#include <initializer_list>
 #include <string_view>
 
 namespace tfpp::detail {

@@ -4,7 +4,6 @@
 #include <tfpp/grammar.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
 
-#include <initializer_list>
 #include <string_view>
 
 /// How providers usually name their arguments and nested blocks, for use without their schemas.

@@ -4,8 +4,6 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/write_options.hpp>
 
-#include <string>
-
 namespace tfpp {
 
 TFPP_INLINE void SourceMapOption::save(const Document& document, const std::string& path) const {

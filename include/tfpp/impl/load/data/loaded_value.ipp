@@ -5,9 +5,6 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 
-#include <string>
-#include <utility>
-
 namespace tfpp {
 namespace detail {
 

@@ -9,10 +9,7 @@
 #include <cstddef>
 #include <exception>
 #include <stdexcept>
-#include <string>
-#include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp {
 namespace detail {

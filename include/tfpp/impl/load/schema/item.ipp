@@ -4,9 +4,6 @@
 #include <tfpp/api/load/schema/item.hpp>
 #include <tfpp/impl/base/inline.hpp>
 
-#include <cstddef>
-#include <string>
-#include <string_view>
 #include <utility>
 
 namespace tfpp {

@@ -5,9 +5,6 @@
 #include <tfpp/impl/base/inline.hpp>
 
 #include <cstddef>
-#include <optional>
-#include <string>
-#include <string_view>
 
 namespace tfpp {
 namespace detail {

@@ -8,11 +8,6 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <memory>
-#include <string>
-#include <string_view>
-#include <utility>
-#include <vector>
 
 namespace tfpp {
 

@@ -10,9 +10,7 @@
 #include <tfpp/schema.hpp>
 
 #include <filesystem>
-#include <string>
 #include <utility>
-#include <vector>
 
 namespace tfpp {
 

@@ -4,7 +4,6 @@
 #include <tfpp/grammar.hpp>
 #include <tfpp/impl/tools/convert/cpp_names.hpp>
 
-#include <algorithm>
 #include <string>
 #include <string_view>
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/language/syntax/printer.hpp>
 #include <tfpp/impl/tools/convert/cpp_scope.hpp>
 
 #include <string>

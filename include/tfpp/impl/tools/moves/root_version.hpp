@@ -5,7 +5,6 @@
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/features/check/module/binding.hpp>
-#include <tfpp/impl/features/check/module/folders.hpp>
 #include <tfpp/impl/tools/moves/file_index.hpp>
 #include <tfpp/source_map.hpp>
 

@@ -7,10 +7,6 @@
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/language/credentials/secret_text.hpp>
 
-#include <source_location>
-#include <string>
-#include <vector>
-
 namespace tfpp {
 
 TFPP_INLINE std::vector<Moved> MoveSuggestions::blocks(const std::source_location& where) const {

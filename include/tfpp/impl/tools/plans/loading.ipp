@@ -5,7 +5,6 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/tools/plans/reader.hpp>
 
-#include <string_view>
 #include <utility>
 
 namespace tfpp {

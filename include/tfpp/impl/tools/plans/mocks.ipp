@@ -8,11 +8,6 @@
 #include <tfpp/impl/language/syntax/address/traversal.hpp>
 #include <tfpp/impl/load/schema/module_schemas.hpp>
 
-#include <string>
-#include <string_view>
-#include <utility>
-#include <vector>
-
 namespace tfpp {
 
 namespace detail {

@@ -9,10 +9,7 @@
 #include <tfpp/impl/tools/plans/offline_session.hpp>
 #include <tfpp/write_hcl.hpp>
 
-#include <optional>
-#include <string>
 #include <utility>
-#include <vector>
 
 namespace tfpp {
 

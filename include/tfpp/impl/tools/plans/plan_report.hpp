@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/api/evaluate/budget.hpp>
-#include <tfpp/impl/evaluate/quoted_text.hpp>
 #include <tfpp/impl/features/check/diagnostics.hpp>
 #include <tfpp/impl/features/check/instances/module_instance.hpp>
 #include <tfpp/impl/features/check/module/folders.hpp>

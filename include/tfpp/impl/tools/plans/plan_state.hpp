@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/features/check/instances/instance_tree.hpp>
 #include <tfpp/impl/tools/plans/mock_table.hpp>
 #include <tfpp/impl/tools/plans/plan_report.hpp>
 

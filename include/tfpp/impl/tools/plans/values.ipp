@@ -5,10 +5,6 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/output.hpp>
 
-#include <string>
-#include <string_view>
-#include <vector>
-
 namespace tfpp {
 namespace detail {
 

@@ -7,12 +7,7 @@
 #include <tfpp/impl/tools/predicates/data_search.hpp>
 #include <tfpp/impl/tools/predicates/link_search.hpp>
 
-#include <cstddef>
-#include <initializer_list>
 #include <memory>
-#include <string>
-#include <string_view>
-#include <utility>
 
 namespace tfpp {
 namespace detail {

@@ -5,8 +5,6 @@
 #include <tfpp/impl/tools/predicates/subject_versions.hpp>
 #include <tfpp/refactor.hpp>
 
-#include <optional>
-
 namespace tfpp {
 
 TFPP_INLINE MoveSuggestions suggest_moves(const testing::Subject& before,

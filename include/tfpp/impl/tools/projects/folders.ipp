@@ -13,9 +13,6 @@
 #include <tfpp/impl/tools/projects/paths.hpp>
 #include <tfpp/impl/tools/projects/real_path.hpp>
 
-#include <source_location>
-#include <string>
-#include <string_view>
 #include <utility>
 
 namespace tfpp {

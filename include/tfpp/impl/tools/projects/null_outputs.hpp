@@ -4,7 +4,6 @@
 #include <tfpp/impl/features/check/module/computed_sources.hpp>
 #include <tfpp/impl/features/check/module/folders.hpp>
 #include <tfpp/impl/features/check/module/null_search.hpp>
-#include <tfpp/impl/features/check/module/value_references.hpp>
 
 #include <cstddef>
 #include <deque>

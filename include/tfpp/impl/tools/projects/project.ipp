@@ -12,14 +12,10 @@
 
 #include <cstddef>
 #include <list>
-#include <map>
 #include <memory>
 #include <optional>
 #include <source_location>
-#include <string>
-#include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp {
 

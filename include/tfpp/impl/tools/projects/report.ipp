@@ -6,7 +6,6 @@
 #include <tfpp/impl/base/output.hpp>
 #include <tfpp/impl/tools/projects/report_text.hpp>
 
-#include <string>
 #include <string_view>
 
 namespace tfpp {

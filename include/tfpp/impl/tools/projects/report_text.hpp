@@ -4,7 +4,6 @@
 #include <tfpp/api/tools/projects/report.hpp>
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/features/check/instances/addresses.hpp>
-#include <tfpp/impl/language/credentials/secret_text.hpp>
 
 #include <map>
 #include <optional>

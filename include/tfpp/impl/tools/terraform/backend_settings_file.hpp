@@ -9,8 +9,6 @@
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
 
-#include <algorithm>
-#include <iterator>
 #include <map>
 #include <string>
 #include <string_view>

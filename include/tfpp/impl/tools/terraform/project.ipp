@@ -15,10 +15,6 @@
 #include <map>
 #include <optional>
 #include <set>
-#include <string>
-#include <string_view>
-#include <utility>
-#include <vector>
 
 namespace tfpp::detail {
 

@@ -13,14 +13,9 @@
 #include <tfpp/impl/tools/terraform/provider_directory.hpp>
 #include <tfpp/impl/tools/terraform/verdicts.hpp>
 
-#include <filesystem>
 #include <functional>
 #include <optional>
-#include <string>
-#include <string_view>
 #include <system_error>
-#include <utility>
-#include <vector>
 
 namespace tfpp {
 

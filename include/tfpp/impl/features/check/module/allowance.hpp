@@ -3,7 +3,6 @@
 
 #include <tfpp/api/evaluate/budget.hpp>
 #include <tfpp/impl/features/check/module/report.hpp>
-#include <tfpp/impl/features/check/module/views.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -3,7 +3,6 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/features/check/module/module.hpp>
-#include <tfpp/impl/features/check/module/report.hpp>
 #include <tfpp/impl/load/schema/provider_source.hpp>
 
 #include <utility>

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/impl/features/check/module/module.hpp>
-#include <tfpp/impl/features/check/module/used_providers.hpp>
 
 #include <set>
 #include <string>

@@ -2,10 +2,8 @@
 #pragma once
 
 #include <tfpp/impl/features/check/module/referenced_block.hpp>
-#include <tfpp/impl/features/check/module/report.hpp>
 #include <tfpp/impl/features/check/module/scope.hpp>
 #include <tfpp/impl/features/check/module/value_references.hpp>
-#include <tfpp/impl/load/schema/provider_source.hpp>
 
 #include <algorithm>
 

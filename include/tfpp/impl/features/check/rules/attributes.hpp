@@ -3,7 +3,6 @@
 
 #include <tfpp/api/language/grammar/version_text.hpp>
 #include <tfpp/impl/base/text/normalization.hpp>
-#include <tfpp/impl/evaluate/mismatch.hpp>
 #include <tfpp/impl/features/check/module/scope.hpp>
 #include <tfpp/impl/features/check/module/value_problem.hpp>
 #include <tfpp/impl/features/check/rules/body_report.hpp>

@@ -5,7 +5,6 @@
 #include <tfpp/impl/features/check/module/declared_values.hpp>
 #include <tfpp/impl/features/check/module/scope.hpp>
 #include <tfpp/impl/features/check/module/value_problem.hpp>
-#include <tfpp/impl/features/check/rules/conditions.hpp>
 #include <tfpp/impl/features/check/rules/missing_library.hpp>
 #include <tfpp/impl/features/functions/evaluator/argument_rules.hpp>
 #include <tfpp/impl/features/functions/evaluator/forwarding_scope.hpp>

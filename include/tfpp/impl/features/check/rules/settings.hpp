@@ -3,7 +3,6 @@
 
 #include <tfpp/api/language/grammar/feature_versions.hpp>
 #include <tfpp/api/language/grammar/version_text.hpp>
-#include <tfpp/impl/compare/canonical_version.hpp>
 #include <tfpp/impl/features/check/rules/rule_check.hpp>
 #include <tfpp/impl/language/grammar/backend_settings.hpp>
 #include <tfpp/impl/language/syntax/version_matching.hpp>

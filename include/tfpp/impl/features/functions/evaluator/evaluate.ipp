@@ -6,8 +6,6 @@
 #include <tfpp/impl/evaluate/evaluator.hpp>
 #include <tfpp/impl/features/functions/evaluator/call_evaluator.hpp>
 
-#include <string_view>
-
 namespace tfpp {
 
 TFPP_INLINE EvaluatedValue detail::evaluate_call(TreeEvaluator& evaluator, const SyntaxNode& call) {

@@ -3,7 +3,6 @@
 
 #include <tfpp/impl/document/model/block_origins.hpp>
 #include <tfpp/impl/document/model/file_comments.hpp>
-#include <tfpp/impl/document/view/block_finder.hpp>
 #include <tfpp/impl/document/view/checkpoint.hpp>
 #include <tfpp/impl/features/edit/rewriter.hpp>
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/document/view/block_address.hpp>
 #include <tfpp/impl/document/view/place_text.hpp>
 #include <tfpp/impl/features/templates/filled_variables.hpp>
 #include <tfpp/impl/features/templates/render/term.hpp>

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/evaluate/unify.hpp>
 #include <tfpp/impl/features/templates/render/removed_types.hpp>
 
 #include <cstddef>

@@ -4,9 +4,6 @@
 #include <tfpp/api/language/syntax/address.hpp>
 #include <tfpp/impl/base/inline.hpp>
 
-#include <string>
-#include <string_view>
-
 namespace tfpp {
 
 TFPP_INLINE std::string Address::text() const {

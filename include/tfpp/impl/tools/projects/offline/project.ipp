@@ -8,10 +8,7 @@
 #include <tfpp/impl/tools/projects/lone_folder.hpp>
 #include <tfpp/impl/tools/projects/offline/combined_plan.hpp>
 
-#include <map>
-#include <string>
 #include <utility>
-#include <vector>
 
 /// Plans a project, or one of its folders, without Terraform.
 namespace tfpp {

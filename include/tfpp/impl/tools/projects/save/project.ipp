@@ -22,10 +22,7 @@
 #include <memory>
 #include <optional>
 #include <set>
-#include <string>
-#include <string_view>
 #include <utility>
-#include <vector>
 
 /// Saves a project.
 namespace tfpp {
