@@ -230,13 +230,9 @@ class HclValueLoader {
     if (text_[span.begin] == '"' && inner.find('\\') == std::string_view::npos &&
         !inner.starts_with(text::byte_order_mark))
       return nodes_.template_text(inner);
-    // The printer leaves out the comments of interpolations, so they move next to the value.
-    for (const TextSpan found : find_comments(span.in(text_), Lexer::Start::expression))
-      inner_comments_.push_back(
-          {{{span.begin + found.begin, span.begin + found.end}}, position_, last_value_});
     text::ShortText printed;
     SyntaxPrinter(printed, argument_->tree).print_template(node);
-    nodes_.template_text(printed.view());
+    nodes_.template_text(with_comments_of(span.in(text_), printed.view()));
   }
 
   /// Computes an expression at a position that takes literals. Returns false if it must stay an

@@ -88,6 +88,38 @@ inline PlainArray<TextSpan> find_comments(std::string_view source, Lexer::Start 
   }
 }
 
+/// Returns where the content of each `${` and `%{` begins.
+inline PlainArray<std::size_t> sequence_starts(std::string_view source, Lexer::Start start) {
+  PlainArray<std::size_t> starts;
+  for (Lexer lexer(source, start); lexer.next().type != TokenType::end;) {
+    const Token& token = lexer.token();
+    if (token.type == TokenType::interpolation || token.type == TokenType::directive)
+      starts.push_back(token.end);
+  }
+  return starts;
+}
+
+/// Returns `printed`, the canonical form of the quoted string or heredoc `source`, with each
+/// comment of `source` at the start of its `${` or `%{`.
+inline std::string with_comments_of(std::string_view source, std::string_view printed) {
+  const PlainArray<TextSpan> comments = find_comments(source, Lexer::Start::expression);
+  if (comments.empty()) return std::string(printed);
+  const PlainArray<std::size_t> from = sequence_starts(source, Lexer::Start::expression);
+  const PlainArray<std::size_t> to = sequence_starts(printed, Lexer::Start::template_text);
+  std::string out;
+  std::size_t done = 0;
+  const TextSpan* comment = comments.begin();
+  for (std::size_t i = 0; i < to.size(); ++i) {
+    out += printed.substr(done, to[i] - done);
+    done = to[i];
+    // The printer merges constant parts, so the last sequence takes all that remain.
+    const bool is_last = i + 1 == to.size() || i + 1 >= from.size();
+    for (; comment != comments.end() && (is_last || comment->begin < from[i + 1]); ++comment)
+      out += comment->in(source);
+  }
+  return out.append(printed.substr(done));
+}
+
 /// Returns `comment`, a line that may start with `#`, with the marker of the comment `model`.
 inline std::string with_marker_of(std::string_view model, std::string_view comment) {
   if (!model.starts_with("//") || !comment.starts_with('#') ||
