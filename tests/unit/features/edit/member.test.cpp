@@ -212,9 +212,9 @@ BOOST_AUTO_TEST_CASE(removing_one_of_several_json_blocks_needs_an_index) {
                      ->at("test_thing.x")
                      .copy<Resource>();
   const std::string before = items(web);
-  for (const char* path : {"rule", "rule[1].in"})
-    BOOST_TEST(message_of([&] { web.set_in(path, std::nullopt); }).contains("an index below 2"));
+  BOOST_TEST(message_of([&] { web.set_in("rule", std::nullopt); }).contains("an index below 2"));
   BOOST_TEST(items(web) == before);
+  BOOST_TEST(items(web.set_in("rule[1].in", std::nullopt)) == R"({"rule":[{"a":1},{"a":2}]})");
   BOOST_TEST(items(web.set_in("rule[1]", std::nullopt)) == R"({"rule":[{"a":1}]})");
   BOOST_TEST(items(web.set_in("rule", std::nullopt)) == "{}");
 }

@@ -52,9 +52,9 @@ class ArgumentPath {
     was_built_as_blocks_ = argument.looks_like_blocks() &&
                            (argument.has_location() || !body.node() || body.node().is_built());
     is_complete_ = argument.looks_like_blocks() || (is_attribute_ && is_marked(selected_));
-    may_have_comments_ = is_open_to_blocks(argument) &&
-                         body.row().content == grammar::Content::provider_schema &&
-                         !(body.node() && is_built_in_resource(body.node()));
+    is_open_ = is_open_to_blocks(argument) &&
+               body.row().content == grammar::Content::provider_schema &&
+               !(body.node() && is_built_in_resource(body.node()));
     if (meaning_.blocks.empty() || (!meaning_.has_optional_index && !is_attribute_)) {
       steps_ = steps;
       return;
@@ -109,10 +109,10 @@ class ArgumentPath {
     const bool has_several = meaning_.blocks.size() > 1;
     if (!given_.is_absent())
       return selected_ && is_whole_block() && (meaning_.generator || has_several);
-    const bool are_blocks =
-        was_built_as_blocks_ ||
-        (!is_attribute_ && selected_ && likeness_of(selected_) != BlockLikeness::impossible);
-    return meaning_.generator || (has_several && are_blocks);
+    // Deeper in a value, `erase_blocks` would be no remedy.
+    const bool may_be_blocks = is_open_ && !is_attribute_ && steps_.size() == 1 &&
+                               likeness_of(selected_) != BlockLikeness::impossible;
+    return meaning_.generator || (has_several && (was_built_as_blocks_ || may_be_blocks));
   }
 
   void adapt_value() {
@@ -147,9 +147,8 @@ class ArgumentPath {
         if (!node_of(given).member(name)) complete.set(name, nullptr);
       }
       value_ = Value(complete);
-    } else if (may_have_comments_ && has_comment_member(selected_) &&
-               !has_comment_member(node_of(given)) && code_of(comments_of(given)) == nullptr &&
-               !usually_names_map(steps_.back().name)) {
+    } else if (is_open_ && has_comment_member(selected_) && !has_comment_member(node_of(given)) &&
+               code_of(comments_of(given)) == nullptr && !usually_names_map(steps_.back().name)) {
       value_ = Value(WithCommentMembers{selected_, node_of(given)});
     }
   }
@@ -169,8 +168,8 @@ class ArgumentPath {
   bool was_built_as_blocks_ = false;
   /// Whether each object in the argument must keep all its members.
   bool is_complete_ = false;
-  /// Whether a member `"//"` is the comment of a block.
-  bool may_have_comments_ = false;
+  /// Whether the argument may stand for a provider's blocks, so that a member `"//"` is a comment.
+  bool is_open_ = false;
   bool has_skipped_index_ = false;
 };
 
