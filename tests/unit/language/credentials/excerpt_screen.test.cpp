@@ -53,7 +53,8 @@ BOOST_AUTO_TEST_CASE(quotes_no_line_whose_comment_names_a_credential) {
   };
   BOOST_TEST(!is_quoted("a = lower(var.b /* password = X */)"));
   BOOST_TEST(!is_quoted("  var.b, # the token was X"));
-  BOOST_TEST(!is_quoted("  var.b, // api_key: X"));
+  BOOST_TEST(!is_quoted("  var.b, //api_key: X"));
+  BOOST_TEST(is_quoted(R"(a = ["arn:aws:s3:::b/*", "https://b", var.token])"));
   BOOST_TEST(is_quoted("a = lower(var.b /* a name */)"));
   BOOST_TEST(is_quoted("a = lower(var.token) # a name"));
 }

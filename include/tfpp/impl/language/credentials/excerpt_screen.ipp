@@ -15,8 +15,15 @@ namespace tfpp::detail {
 /// Returns whether a comment on `line` may name a credential. A comment inside an expression is no
 /// item of the document, so only its text can show that.
 inline bool has_secret_comment(std::string_view line) {
-  const std::size_t start = (std::min)({line.find('#'), line.find("/*"), line.find("// ")});
-  return start != std::string_view::npos && mentions_secret(line.substr(start));
+  for (std::size_t at = 0; (at = line.find_first_of("#/", at)) != std::string_view::npos; ++at) {
+    const std::string_view rest = line.substr(at);
+    // A URL, the end of an ARN and the comment of JSON are parts of strings.
+    const bool is_text =
+        line.substr(0, at).ends_with(':') || rest.starts_with("/*\"") || rest.starts_with("//\"");
+    if (!is_text && (rest[0] == '#' || rest.starts_with("//") || rest.starts_with("/*")))
+      return mentions_secret(rest);
+  }
+  return false;
 }
 
 TFPP_INLINE void screen_excerpt(Diagnostic& diagnostic, bool is_secret) {
