@@ -165,7 +165,7 @@ class Value : public detail::StoredValue {
   /// @cond
   TFPP_MISTAKE_FOR(
       detail::MayBeEmpty,
-      "an empty optional would become null; take a std::optional<Value>, or pass *optional",
+      "an empty optional would become null; take a std::optional<Value>, or test it first",
       Value(const T&));
   // Explicit, so that `= {.name = x}` is an error; see designators.hpp.
   explicit Value(const char* value) { encode(value); }
@@ -243,7 +243,7 @@ class Literal : public detail::StoredValue {
   /// @cond
   TFPP_MISTAKE_FOR(
       detail::MayBeEmpty,
-      "an empty optional would become null; take a std::optional<Literal>, or pass *optional",
+      "an empty optional would become null; take a std::optional<Literal>, or test it first",
       Literal(const T&));
   // Explicit, so that `= {.name = x}` is an error; see designators.hpp.
   explicit Literal(const char* value) { encode(value); }
