@@ -4,6 +4,10 @@
 #include <tfpp/api/features/check/options.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/features/check/module/module.hpp>
+#include <tfpp/impl/features/check/module/report.hpp>
+
+#include <string>
+#include <string_view>
 
 namespace tfpp {
 
