@@ -5,7 +5,6 @@
 #include <boost/test/unit_test.hpp>
 
 #include <algorithm>
-#include <iterator>
 #include <string>
 
 namespace grammar_function_table_tests {
@@ -33,8 +32,7 @@ BOOST_AUTO_TEST_CASE(the_table_is_sorted_and_only_newer_functions_lack_a_signatu
     BOOST_TEST(find_function(function.name) == &function, function.name);
     BOOST_TEST((function.traits.is_newer || !function.result.empty()), function.name);
   }
-  BOOST_TEST(std::is_sorted(std::begin(function_table), std::end(function_table),
-                            [](const auto& a, const auto& b) { return a.name < b.name; }));
+  BOOST_TEST(std::ranges::is_sorted(function_table, {}, &BuiltInFunction::name));
 }
 
 // This predicate cannot read the table, because <tfpp/tfpp.hpp> reaches it.
