@@ -60,6 +60,19 @@ BOOST_AUTO_TEST_CASE(ignores_the_order_of_blocks_and_arguments) {
                    document(Provider("p").alias("a"), Provider("p").alias("b").set("x", 1))));
 }
 
+BOOST_AUTO_TEST_CASE(labeled_blocks_around_a_dynamic_block_equal_their_json) {
+  const auto ending_with = [](const char* label, int size) {
+    return document(Resource("t_a", "a")
+                        .block("disk", {"x"}, {{"size", 1}})
+                        .dynamic(Dynamic("disk").for_each(var("more")).content({{"size", 2}}))
+                        .block("disk", {label}, {{"size", size}}));
+  };
+  const Document loaded = load(to_json(ending_with("y", 3))).value();
+  BOOST_TEST(same(loaded, ending_with("y", 3)));
+  BOOST_TEST(!same(loaded, ending_with("z", 3)));
+  BOOST_TEST(!same(loaded, ending_with("y", 4)));
+}
+
 BOOST_AUTO_TEST_CASE(ignores_the_order_of_unlabeled_blocks) {
   BOOST_TEST(same(document(Moved("t.a", "t.b"), Moved("t.c", "t.d")),
                   document(Moved("t.c", "t.d"), Moved(raw("t . a"), expr("t.b")))));

@@ -237,12 +237,15 @@ class BodyComparison : public ValueComparison<Listener> {
 
   static std::size_t labels_of(const Parts& a, const Parts& b,
                                const grammar::BlockType& row) noexcept {
+    std::size_t labels = row.labels.size();
     for (const Parts& parts : {a, b}) {
       for (const BodyPart& part : parts) {
-        if (part.kind == Kind::block) return part.at.as_block().label_count();
+        if (part.kind != Kind::block) continue;
+        labels = part.at.as_block().label_count();
+        if (labels != 0) return labels;
       }
     }
-    return row.labels.size();
+    return labels;
   }
 
   static bool collect(BodyElements& elements, const Parts& parts) {
@@ -279,7 +282,7 @@ class BodyComparison : public ValueComparison<Listener> {
     const std::size_t mark = enter_element(name, names_dynamic && element.generates, npos);
     if (!element.row->ordered) {
       for (std::size_t i = 0; i < element.label_count; ++i)
-        static_cast<void>(this->listener().enter(element.labels[i].text()));
+        static_cast<void>(this->listener().enter(element.label(i)));
     }
     if (!lone) static_cast<void>(this->listener().enter_index(index));
     return mark;

@@ -85,7 +85,12 @@ struct BodyElement {
   std::uint8_t label_count = 0;
   /// The string nodes of the labels.
   ValueRef labels[max_labels] = {};
+  /// If not null, the first label has no node, and is the name of this argument.
+  ArgumentRef first_label{};
 
+  [[nodiscard]] std::string_view label(std::size_t i) const noexcept {
+    return labels[i] ? labels[i].text() : first_label.name();
+  }
   [[nodiscard]] bool is_block() const noexcept { return at.tag() == Tag::block; }
   void add_to(BodyParts& parts) const;
 };
@@ -119,6 +124,7 @@ class BodyElements {
   }
 
  private:
+  bool add_block(BlockRef block);
   bool add_labeled(ValueRef value, const BodyElement& element);
 
   /// Adds a single body or a list of bodies. Null adds nothing.

@@ -88,14 +88,14 @@ TFPP_INLINE BodyElement element_of(BlockRef block) noexcept {
 }
 
 inline bool is_plain_label(ValueRef label) noexcept {
-  return label.is_text() && !label.needs_template_escape();
+  return !label || (label.is_text() && !label.needs_template_escape());
 }
 
 TFPP_INLINE std::string written_label(const BodyElement& element, std::size_t label) {
   const ValueRef key = element.labels[label];
   std::string out;
   if (element.is_block() || is_plain_label(key) || key.is_verbatim() || key.is_template()) {
-    out = key.text();
+    out = element.label(label);
   } else if (key.is_expression()) {
     out.append("${").append(key.text()).append("}");
   } else {
@@ -107,7 +107,7 @@ TFPP_INLINE std::string written_label(const BodyElement& element, std::size_t la
 TFPP_INLINE int compare_labels(const BodyElement& a, const BodyElement& b) {
   for (std::size_t i = 0; i < a.label_count && i < b.label_count; ++i) {
     const int order = is_plain_label(a.labels[i]) && is_plain_label(b.labels[i])
-                          ? a.labels[i].text().compare(b.labels[i].text())
+                          ? a.label(i).compare(b.label(i))
                           : written_label(a, i).compare(written_label(b, i));
     if (order != 0) return order;
   }
@@ -124,8 +124,27 @@ TFPP_INLINE bool BodyElements::add(const BodyPart& part) {
       elements_.push_back({.at = part.at, .row = &grammar::dynamic_block, .generates = true});
       break;
     case BodyPart::Kind::block:
-      elements_.push_back(element_of(part.at.as_block()));
-      break;
+      return add_block(part.at.as_block());
+  }
+  return true;
+}
+
+/// A key that JSON repeats loads as blocks without labels. Returns whether `block` may be one of
+/// those, and so may have its first labels as the names of arguments.
+inline bool may_hold_labels(BlockRef block) noexcept {
+  for (const ItemRef item : block.items())
+    if (!item.as_argument() || item.as_argument().is_decided()) return false;
+  return block.label_count() == 0 && !block.items().empty();
+}
+
+TFPP_INLINE bool BodyElements::add_block(BlockRef block) {
+  if (labels_ == 0 || !may_hold_labels(block)) {
+    elements_.push_back(element_of(block));
+    return true;
+  }
+  for (const ArgumentRef label : block.items().arguments()) {
+    if (!add_labeled(label.value(), {.row = row_, .label_count = 1, .first_label = label}))
+      return false;
   }
   return true;
 }
