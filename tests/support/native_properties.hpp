@@ -109,6 +109,9 @@ inline std::string check_native_text(const std::string& text, tfpp::FileKind kin
       return "invalid location of " + each.summary;
   if (!format_hcl(text).diagnostics.empty())
     return loaded ? "only the formatter finds a syntax error" : "";
+  // Writing an incomplete document throws.
+  if (!detail::DocumentAccess::loss(loaded.partial()).empty())
+    return loaded ? "loads without an error, but is incomplete" : "";
   if (to_hcl(loaded.partial(), {.layout = Layout::as_loaded}) != text)
     return "not written as loaded";
   if (!loaded) return {};
