@@ -12,20 +12,28 @@
 #include <span>
 #include <string>
 #include <string_view>
-#include <utility>
 
 namespace tfpp::detail {
+
+/// Unlike `std::pair`, it gives the compiler no functions to emit.
+template <class Range>
+struct Runs {
+  Range before;
+  Range after;
+};
 
 /// Takes the next run of equal elements from each of two sorted ranges, and returns both. A run is
 /// empty if only the other range has such elements.
 /// @param compare returns a negative, zero or positive number for two elements
 /// @pre At least one range is not empty.
 template <class Range, class Compare>
-std::pair<Range, Range> take_next_runs(Range& a, Range& b, const Compare& compare) {
+Runs<Range> take_next_runs(Range& a, Range& b, const Compare& compare) {
   const auto take = [&](Range& rest) {
     std::size_t size = 1;
     while (size < rest.size() && compare(rest[0], rest[size]) == 0) ++size;
-    return std::exchange(rest, rest.subspan(size)).first(size);
+    const Range run = rest.first(size);
+    rest = rest.subspan(size);
+    return run;
   };
   const int order = a.empty() ? 1 : b.empty() ? -1 : compare(a[0], b[0]);
   return {order <= 0 ? take(a) : Range(), order >= 0 ? take(b) : Range()};

@@ -2,13 +2,13 @@
 #pragma once
 
 #include <tfpp/api/compare/change.hpp>
+#include <tfpp/impl/base/exchange.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/compare/value_comparison.hpp>
 
 #include <cstddef>
 #include <string>
 #include <string_view>
-#include <utility>
 
 namespace tfpp::detail {
 
@@ -53,7 +53,7 @@ class ChangeListener {
   std::size_t enter_index(std::size_t index);
   void leave(std::size_t mark) { path_.resize(mark); }
   /// Sets the innermost of several nested blocks that the changes are in, and returns the last one.
-  NodeRef exchange_sibling(NodeRef sibling) noexcept { return std::exchange(sibling_, sibling); }
+  NodeRef exchange_sibling(NodeRef sibling) noexcept { return exchange_value(sibling_, sibling); }
 
   void added(const Fragment& fragment) { found(here(ChangeKind::added), nullptr, &fragment); }
   void removed(const Fragment& fragment) { found(here(ChangeKind::removed), &fragment, nullptr); }

@@ -143,7 +143,7 @@ class ValueSpeller {
   void add_rounded(const EvaluatedNumber& number) {
     constexpr int precision = 10;
     if (const std::string plain = number.text();
-        std::cmp_less_equal(plain.size(), precision) && !plain.contains("0.0000")) {
+        plain.size() <= std::size_t{precision} && !plain.contains("0.0000")) {
       all_ += plain;
       return;
     }

@@ -43,8 +43,9 @@ class DeclarationCheck {
   };
 
   [[nodiscard]] TokenIndex token_of_block(TokenIndex begin) const noexcept {
-    const ArrayElement* found =
-        std::ranges::lower_bound(array_elements_, begin, {}, &ArrayElement::begin);
+    const ArrayElement* found = std::lower_bound(
+        array_elements_.begin(), array_elements_.end(), begin,
+        [](const ArrayElement& element, TokenIndex token) { return element.begin < token; });
     return found != array_elements_.end() && found->begin == begin ? found->array : begin;
   }
 

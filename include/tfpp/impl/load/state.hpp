@@ -100,7 +100,9 @@ class LoadState {
     if (context_.syntax == Syntax::json)
       return property_.value_token + json_tokens_before(part, property_value());
     const std::size_t at = tape_.offset_of(part);
-    const ValueToken* after = std::ranges::upper_bound(value_tokens_, at, {}, &ValueToken::at);
+    const ValueToken* after =
+        std::partition_point(value_tokens_.begin(), value_tokens_.end(),
+                             [at](const ValueToken& each) { return each.at <= at; });
     return after == value_tokens_.begin() ? property_.value_token : (after - 1)->token;
   }
 

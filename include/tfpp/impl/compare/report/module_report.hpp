@@ -198,36 +198,46 @@ class ModuleReport {
                                  const ReportSection& renamed) {
     // The name of an object often has hyphens where that of its block has underscores.
     const auto replacements = [](std::string before, std::string after) {
-      std::ranges::replace(before, '-', '_');
-      std::ranges::replace(after, '-', '_');
+      for (std::string* const text : {&before, &after})
+        for (char& c : *text) c = c == '-' ? '_' : c;
       return ReplacementSearch::between(before, after);
     };
     const LeanVector<TextReplacement> of_name = replacements(renamed.old_name, renamed.name);
+    LeanSet<TextReplacement> expected;
+    expected.insert_all(of_name);
     for (const ReportItem& item : items) {
       bool follows = item.is_heading;
       for (const TextReplacement& one : replacements(item.before, item.after))
-        follows = follows || std::ranges::contains(of_name, one);
+        follows = follows || expected.contains(one);
       if (!follows) return false;
     }
     return true;
   }
 
   static void add_locations(LeanVector<ReportSection>& sections, const Document& after) {
-    LeanMap<std::string, std::pair<std::source_location, BlockRef>> built;
+    LeanMap<std::string, std::size_t> indexes;
+    PlainArray<std::source_location> locations;
+    PlainArray<BlockRef> blocks;
+    BlockRef block;
+    const auto remember = [&](const std::string& address, const std::source_location& where) {
+      if (!is_known(where) || indexes.contains(address)) return;
+      indexes[address] = locations.size();
+      locations.push_back(where);
+      blocks.push_back(block);
+    };
     for (const BlockView& view : after.blocks()) {
-      const BlockRef block = node_of(view);
-      if (is_known(block.where())) built.emplace(view.address(), {block.where(), block});
+      block = node_of(view);
+      remember(view.address(), block.where());
       if (view.row() != grammar::locals_block) continue;
-      for (const ArgumentRef local : block.items().arguments()) {
-        const std::source_location where = local.is_built() ? local.where() : block.where();
-        if (is_known(where))
-          built.emplace(BlockAddress::of_local(local.name()).text(), {where, block});
+      for (const ArgumentRef local : node_of(view).items().arguments()) {
+        remember(BlockAddress::of_local(local.name()).text(),
+                 local.is_built() ? local.where() : node_of(view).where());
       }
     }
     for (ReportSection& section : sections) {
-      if (section.kind == Kind::removed || !built.contains(section.address)) continue;
-      const auto& [where, block] = built.at(section.address);
-      section.location = to_text(where) + from_settings(block);
+      if (section.kind != Kind::removed && indexes.contains(section.address))
+        section.location = to_text(locations[indexes[section.address]]) +
+                           from_settings(blocks[indexes[section.address]]);
     }
   }
 

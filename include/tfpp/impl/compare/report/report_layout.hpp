@@ -97,7 +97,9 @@ class ReportLayout {
   }
 
   static bool has_shared_item(const Block& block) noexcept {
-    return std::ranges::contains(block.is_shared, true);
+    for (const bool is_shared : block.is_shared)
+      if (is_shared) return true;
+    return false;
   }
 
   /// Returns the line with the address, which for a renamed block is the new one.

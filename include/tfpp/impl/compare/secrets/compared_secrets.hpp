@@ -26,9 +26,9 @@ class ComparedSecrets {
     };
     const SecretFilter& spreading = index.all().graph().spreading_texts();
     if (secret.nodes.empty() && secret.texts.empty() && spreading.empty()) return secret;
-    for (const auto& [before, after] : files_) {
-      add_items(*before, before_);
-      add_items(*after, after_);
+    for (const Versions& file : files_) {
+      add_items(*file.before, before_);
+      add_items(*file.after, after_);
     }
     for (const auto& [from, to] : {std::pair(&before_, &after_), std::pair(&after_, &before_)}) {
       hide_former_secrets(*from, *to, secret);
@@ -50,6 +50,10 @@ class ComparedSecrets {
   }
 
  private:
+  struct Versions {
+    const Document* before;
+    const Document* after;
+  };
   /// The blocks, the local values and the values of variables, by their addresses.
   using Items = LeanMultimap<std::string, NodeRef>;
 
@@ -119,7 +123,7 @@ class ComparedSecrets {
       if (is_missing && is_lone_local(address, from)) secret.hide_wholly(value);
   }
 
-  LeanVector<std::pair<const Document*, const Document*>> files_{};
+  PlainArray<Versions> files_{};
   /// They stay empty if there is no secret.
   Items before_{};
   Items after_{};

@@ -83,16 +83,16 @@ class KeyMatching {
     Pairs out{Matches(all.new_count, unmatched), Matches(all.new_count, unmatched)};
     const auto by_key = [](const Keyed* a, const Keyed* b) { return a->key.compare(b->key); };
     for (Group x = before, y = after; !y.empty();) {
-      const std::pair<Group, Group> runs = take_next_runs(x, y, by_key);
-      if (runs.second.empty()) continue;
-      const auto old = [&](std::size_t a) { return runs.first[a]->number; };
-      const auto now = [&](std::size_t b) { return runs.second[b]->number; };
+      const Runs<Group> runs = take_next_runs(x, y, by_key);
+      if (runs.after.empty()) continue;
+      const auto old = [&](std::size_t a) { return runs.before[a]->number; };
+      const auto now = [&](std::size_t b) { return runs.after[b]->number; };
       const Pairs group = pair_by_likeness(
-          {runs.first.size(), runs.second.size(),
+          {runs.before.size(), runs.after.size(),
            [&](std::size_t a, std::size_t b) { return all.are_same(old(a), now(b)); },
            [&](std::size_t a, WordHashes& traits) { all.describe_old(old(a), traits); },
            [&](std::size_t b, WordHashes& traits) { all.describe_new(now(b), traits); }});
-      for (std::size_t b = 0; b < runs.second.size(); ++b) {
+      for (std::size_t b = 0; b < runs.after.size(); ++b) {
         if (group.in_order[b] != unmatched) out.in_order[now(b)] = old(group.in_order[b]);
         if (group.moved[b] != unmatched) out.moved[now(b)] = old(group.moved[b]);
       }

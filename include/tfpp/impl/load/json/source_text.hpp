@@ -9,7 +9,6 @@
 #include <tfpp/impl/load/json/lexer.hpp>
 
 #include <cstddef>
-#include <optional>
 #include <string>
 #include <string_view>
 
@@ -65,7 +64,8 @@ class SourceText {
   std::string_view text_;
   Syntax syntax_;
   /// Made for the first snippet.
-  mutable std::optional<ExcerptScreen> screen_{};
+  mutable ExcerptScreen screen_{{}, false};
+  mutable bool has_screen_ = false;
   PlainArray<Cursor> marks_{};
 };
 

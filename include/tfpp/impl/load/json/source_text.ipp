@@ -69,8 +69,9 @@ TFPP_INLINE void SourceText::quote(Diagnostic& diagnostic, std::size_t begin,
 TFPP_INLINE void SourceText::locate(Diagnostic& diagnostic, std::size_t begin,
                                     std::size_t end) const {
   quote(diagnostic, begin, end);
-  if (!screen_) screen_.emplace(text_, syntax_ == Syntax::native);
-  screen_excerpt(diagnostic, screen_->hides(diagnostic));
+  if (!has_screen_) screen_ = ExcerptScreen(text_, syntax_ == Syntax::native);
+  has_screen_ = true;
+  screen_excerpt(diagnostic, screen_.hides(diagnostic));
 }
 
 TFPP_INLINE void SourceText::advance(Cursor& cursor) const noexcept {

@@ -48,7 +48,9 @@ TFPP_INLINE const ProviderSchema* ModuleSchemas::offered(std::string_view local_
 
 TFPP_INLINE const ProviderSchema* ModuleSchemas::provider(std::string_view local_name) const {
   const ProviderSchema* found = offered(local_name);
-  return std::ranges::contains(withheld_, found) ? nullptr : found;
+  for (const ProviderSchema* other : withheld_)
+    if (other == found) return nullptr;
+  return found;
 }
 
 TFPP_INLINE bool ModuleSchemas::rules_out(std::string_view local_name,
