@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>  // An old compiler must meet its error first.
+
 #include <cstddef>
 #include <string>
 #include <type_traits>
