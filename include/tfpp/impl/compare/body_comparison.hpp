@@ -15,7 +15,7 @@
 
 namespace tfpp::detail {
 
-/// Unlike `std::pair`, it gives the compiler no functions to emit.
+/// The result of `take_next_runs`. A `std::pair` would be slower to compile.
 template <class Range>
 struct Runs {
   Range before;

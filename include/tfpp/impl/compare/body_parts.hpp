@@ -85,7 +85,7 @@ struct BodyElement {
   std::uint8_t label_count = 0;
   /// The string nodes of the labels.
   ValueRef labels[max_labels] = {};
-  /// If not null, the first label has no node, and is the name of this argument.
+  /// The argument whose name is the first label, or null. If it is set, `labels[0]` is null.
   ArgumentRef first_label{};
 
   [[nodiscard]] std::string_view label(std::size_t i) const noexcept {

@@ -129,8 +129,8 @@ TFPP_INLINE bool BodyElements::add(const BodyPart& part) {
   return true;
 }
 
-/// A key that JSON repeats loads as blocks without labels. Returns whether `block` may be one of
-/// those, and so may have its first labels as the names of arguments.
+/// Returns whether the names of the arguments of `block` may be labels. If JSON repeats the key in
+/// `"disk": {"x": {}}`, it loads as a block `disk` without labels that has an argument `x`.
 inline bool may_hold_labels(BlockRef block) noexcept {
   for (const ItemRef item : block.items())
     if (!item.as_argument() || item.as_argument().is_decided()) return false;

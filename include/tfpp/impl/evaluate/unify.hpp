@@ -34,7 +34,7 @@ class TypeRules {
                                               const EvaluatedType& to) const;
 
   /// Returns the element type of a collection, or the common type of the parts of a tuple or an
-  /// object. Returns `any` if there is none.
+  /// object. If those parts have no common type, the result is the dynamic type.
   [[nodiscard]] EvaluatedType element_of(const EvaluatedType& type) const;
 
   /// The types of all attributes of these objects.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/base/compiler.hpp>  // An old compiler must meet its error first.
+#include <tfpp/impl/base/compiler.hpp>  // Rejects an old compiler before other errors.
 
 #include <cstddef>
 #include <string>

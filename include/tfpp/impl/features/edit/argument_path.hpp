@@ -104,12 +104,12 @@ class ArgumentPath {
     steps_.push_back(step);
   }
 
-  /// Returns whether the new value suits one block, but the last name stands for several.
+  /// Returns whether the path names several blocks, although the new value is meant for one.
   [[nodiscard]] bool would_lose_blocks() const {
     const bool has_several = meaning_.blocks.size() > 1;
     if (!given_.is_absent())
       return selected_ && is_whole_block() && (meaning_.generator || has_several);
-    // Deeper in a value, `erase_blocks` would be no remedy.
+    // The error recommends `erase_blocks`, which cannot reach a name inside an argument.
     const bool may_be_blocks = is_open_ && !is_attribute_ && steps_.size() == 1 &&
                                likeness_of(selected_) != BlockLikeness::impossible;
     return meaning_.generator || (has_several && (was_built_as_blocks_ || may_be_blocks));

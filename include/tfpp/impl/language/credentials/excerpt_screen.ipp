@@ -12,12 +12,12 @@
 
 namespace tfpp::detail {
 
-/// Returns whether a comment on `line` may name a credential. A comment inside an expression is no
-/// item of the document, so only its text can show that.
+/// Returns whether a comment on `line` may name a credential. The document does not list the
+/// comments inside an expression, so this searches the text.
 inline bool has_secret_comment(std::string_view line) {
   for (std::size_t at = 0; (at = line.find_first_of("#/", at)) != std::string_view::npos; ++at) {
     const std::string_view rest = line.substr(at);
-    // A URL, the end of an ARN and the comment of JSON are parts of strings.
+    // These are parts of strings, as in "https://a", "arn:...:bucket/*" and JSON's key "//".
     const bool is_text =
         line.substr(0, at).ends_with(':') || rest.starts_with("/*\"") || rest.starts_with("//\"");
     if (!is_text && (rest[0] == '#' || rest.starts_with("//") || rest.starts_with("/*")))

@@ -99,8 +99,8 @@ inline PlainArray<std::size_t> sequence_starts(std::string_view source, Lexer::S
   return starts;
 }
 
-/// Returns `printed`, the canonical form of the quoted string or heredoc `source`, with each
-/// comment of `source` at the start of its `${` or `%{`.
+/// Copies each comment of `source`, a quoted string or a heredoc, to the start of the matching `${`
+/// or `%{` in `printed`, which is the same template without comments. Returns the result.
 inline std::string with_comments_of(std::string_view source, std::string_view printed) {
   const PlainArray<TextSpan> comments = find_comments(source, Lexer::Start::expression);
   if (comments.empty()) return std::string(printed);

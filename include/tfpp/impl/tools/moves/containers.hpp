@@ -16,7 +16,7 @@ std::vector<T> concatenated(std::vector<T> first, const std::vector<T>& second) 
   return first;
 }
 
-/// Returns the `pending` nodes of a graph, and all that they lead to. It may have cycles.
+/// Returns the `pending` nodes of a graph, and all that they lead to. The graph may have cycles.
 /// @param successors_of Is called once for each of these nodes.
 template <class Node, class Successors>
 std::set<Node> reachable(std::vector<Node> pending, const Successors& successors_of) {
