@@ -12,6 +12,7 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <map>
 #include <regex>
@@ -50,6 +51,10 @@ bool is_about_older_states(const MoveWarning& object) {
   return object.reason.ends_with("skips versions may lose it");
 }
 
+bool is_about_a_rejection(const MoveWarning& move) {
+  return move.reason.starts_with("Terraform rejects its move");
+}
+
 /// A root that holds many independent refactorings.
 class Batch {
  public:
@@ -60,10 +65,14 @@ class Batch {
     save_and_apply();
   }
 
+  /// Whether Terraform has rejected the latest version, as its report said. That ends the history.
+  [[nodiscard]] bool is_rejected() const { return is_rejected_; }
+
   /// The report must list exactly the objects that Terraform destroys.
   void advance() {
     for (RandomRefactoring& part : parts_) part.change();
     save_and_apply();
+    if (is_rejected_) return;
     const Version& next = versions_.back();
     std::set<std::string> destroyed;
     for (const auto& [id, address] : versions_[versions_.size() - 2].objects)
@@ -145,7 +154,11 @@ provider "terraform" { alias = "west" }
     SaveReport report = save_with_answer(project, options);
     BOOST_TEST(project.is_current(out_.path(), options));
     BOOST_TEST_REQUIRE(directory_.init({.run = without_settings()}));
-    versions_.push_back(apply(report.moves["root"]));
+    is_rejected_ = std::ranges::any_of(report.moves["root"].unknown, is_about_a_rejection);
+    if (!is_rejected_) return versions_.push_back(apply(report.moves["root"]));
+    const auto refusal = directory_.apply({.run = without_settings()});
+    BOOST_TEST(refusal.diagnostics.text().contains("Cyclic dependency in move statements"),
+               refusal);
   }
 
   /// No pattern accepts the loss of an object that looks renamed, so this copies the addresses
@@ -196,6 +209,7 @@ provider "terraform" { alias = "west" }
   }
 
   bool has_own_values_;
+  bool is_rejected_ = false;
   std::set<std::string> destroyed_earlier_{};
   std::set<std::string> with_variable_count_{};
   std::vector<RandomRefactoring> parts_{};
@@ -213,7 +227,8 @@ BOOST_AUTO_TEST_CASE(nothing_is_destroyed_without_notice, *tfpp_test::random_tes
   for (std::size_t round = 0; round < tfpp_test::test_rounds(); ++round) {
     BOOST_TEST_INFO_SCOPE("round " << round);
     Batch batch(random, 15);
-    for (int i = 0; i < 3; ++i) batch.advance();
+    for (int i = 0; i < 3 && !batch.is_rejected(); ++i) batch.advance();
+    if (batch.is_rejected()) continue;
     batch.catch_up_from(0);
     batch.catch_up_from(1);
   }

@@ -12,6 +12,7 @@
 #include <cstddef>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace refactor_move_finder_tests {
 
@@ -165,6 +166,29 @@ BOOST_AUTO_TEST_CASE(a_move_that_names_a_resource_turns_off_its_implied_move) {
   BOOST_TEST(
       says(roots(thing("b", "0"), pair + moved("terraform_data.b", "terraform_data.a")).complaint(),
            {"b would be destroyed: it is moved to a, which is not declared"}));
+}
+
+BOOST_AUTO_TEST_CASE(an_implied_move_can_close_a_cycle) {
+  const auto tree = [](const std::string& root, const std::string& count) {
+    return Files{{"main.tf", root},
+                 {"m/main.tf", call("in", "../n") + moved("module.old", "module.in")},
+                 {"n/main.tf", thing("a", "1", count)}};
+  };
+  const std::string single = call("m", "./m");
+  const std::string counted = call("m", "./m", "count = 1");
+  const std::string by_hand = counted + moved("module.m", "module.m[0]");
+  for (const auto& [was, is] : {std::pair("", "count = 1"), std::pair("count = 1", "")}) {
+    const Versions both(tree(single, was), tree(by_hand, is));
+    BOOST_TEST(says(both.complaint(), {"module.m: Terraform rejects", "a version of its own"}));
+    BOOST_TEST(says(both.moves(), {"Terraform rejects its move to module.m[0]"}));
+    BOOST_TEST(Versions(tree(single, was), tree(by_hand, was)).complaint() == "");
+  }
+  // A proposed move is narrow enough to avoid the cycle.
+  BOOST_TEST(Versions(tree(single, ""), tree(counted, "count = 1")).moves() ==
+             "module.m.module.in.a -> module.m[0].module.in.a[0] (same content)\n");
+  const History history;
+  history.save(tree(single, ""));
+  BOOST_TEST(!history.save(tree(counted, "count = 1")).contains("module.m -> "));
 }
 
 BOOST_AUTO_TEST_CASE(an_address_that_passes_to_another_object_is_not_kept) {

@@ -35,7 +35,7 @@ inline Losses losses_of(const Inventory& before, const Inventory& after, const O
   const MoveGraph graph(after.declarations(), after.declarations().moves);
   const MoveOutcome outcome(before, after, graph);
   Losses out;
-  for (const MoveWarning& move : MoveOutcome::rejected_in(graph))
+  for (const MoveWarning& move : MoveOutcome::rejected_in(graph, before.state()))
     out.lines.push_back(joined({move.address, ": ", move.reason}));
   out.is_certain = !out.lines.empty();
   for (const MoveWarning& file : outcome.skipped_files())

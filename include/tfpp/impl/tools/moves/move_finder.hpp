@@ -120,7 +120,8 @@ class MoveFinder {
       if (before_.items()[item].is_object()) report(item, out);
     for (const ObjectMatching::Group& tie : outcome().ties()) refuse(tie, out.refused);
     std::ranges::sort(out.refused, [](const auto& a, const auto& b) { return a.from < b.from; });
-    for (const auto& more : {outcome().skipped_files(), MoveOutcome::rejected_in(written_)})
+    for (const auto& more :
+         {outcome().skipped_files(), MoveOutcome::rejected_in(written_, task_.state)})
       out.unknown.insert(out.unknown.end(), more.begin(), more.end());
     return out;
   }

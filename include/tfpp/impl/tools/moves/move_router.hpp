@@ -129,11 +129,13 @@ class MoveRouter {
       const MoveStatement& move = graph.statements()[i];
       if (graph.fault_of(move, i) != MoveGraph::Fault::none) banned_.insert(move);
     }
+    if (graph.statements().size() == first_own()) return false;
+    const std::vector<bool> is_in_cycle = graph.cycles_with(task_.state);
     // Cycles come from nesting, so the widest statements give way first.
     for (int width = 2; width >= 0 && banned_.size() == before; --width) {
       for (std::size_t i = first_own(); i < graph.statements().size(); ++i) {
         const MoveStatement& move = graph.statements()[i];
-        if (graph.is_in_cycle(i) && (move.from.is_module() ? 2 : int{move.is_whole()}) == width)
+        if (is_in_cycle[i] && (move.from.is_module() ? 2 : int{move.is_whole()}) == width)
           banned_.insert(move);
       }
     }

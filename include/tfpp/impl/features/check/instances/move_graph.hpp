@@ -41,6 +41,19 @@ class MoveGraph {
   }
   [[nodiscard]] bool is_in_cycle(std::size_t statement) const { return is_in_cycle_[statement]; }
 
+  /// Returns for each statement whether it is in a cycle when Terraform plans `state`. The moves
+  /// that Terraform implies for that state can close one.
+  [[nodiscard]] std::vector<bool> cycles_with(const std::vector<InstanceAddress>& state) const {
+    std::vector<MoveStatement> all;
+    for (const InstanceAddress& address : state) {
+      const std::optional<InstanceAddress> next = implied_move(address);
+      if (next && !has_key(address, absent_key)) all.push_back({address, *next});
+    }
+    if (all.empty()) return is_in_cycle_;
+    all.insert(all.begin(), statements_.begin(), statements_.end());
+    return MoveGraph(declarations_, std::move(all)).is_in_cycle_;
+  }
+
   /// Returns what is wrong with a statement, next to the first `others` statements of the graph.
   [[nodiscard]] Fault fault_of(const MoveStatement& move, std::size_t others) const {
     if (declarations_.instances.has_within(move.from)) return Fault::declared;
@@ -72,8 +85,8 @@ class MoveGraph {
     for (std::size_t i = 0; i < state.size(); ++i)
       (has_key(state[i], absent_key) ? absent : objects).emplace(state[i], i);
     for (std::size_t i = 0; i < state.size() && implied == Implied::applied; ++i) {
-      const std::optional<InstanceAddress> next = declarations_.implied_move(state[i]);
-      if (!next || objects.contains(*next) || names_resource(state[i])) continue;
+      const std::optional<InstanceAddress> next = implied_move(state[i]);
+      if (!next || objects.contains(*next)) continue;
       if (objects.erase(state[i]) != 0) objects.emplace(state[i] = *next, i);
     }
     for (const std::size_t statement : order_) {
@@ -96,9 +109,7 @@ class MoveGraph {
 
   /// Like `apply` for a state with one object, but looks only at the statements that take it.
   [[nodiscard]] InstanceAddress destination_of(InstanceAddress address) const {
-    if (const std::optional<InstanceAddress> next = declarations_.implied_move(address);
-        next && !names_resource(address))
-      address = *next;
+    if (const std::optional<InstanceAddress> next = implied_move(address)) address = *next;
     for (std::size_t first = 0;;) {
       std::size_t next = order_.size();
       froms_.for_each_around(address, [&](std::size_t statement) {
@@ -195,9 +206,12 @@ class MoveGraph {
 
   // The state.
 
-  [[nodiscard]] bool names_resource(const InstanceAddress& address) const {
+  /// Terraform implies no move for a resource that a statement names.
+  [[nodiscard]] std::optional<InstanceAddress> implied_move(const InstanceAddress& address) const {
+    std::optional<InstanceAddress> next = declarations_.implied_move(address);
+    if (!next) return next;
     const InstanceAddress resource = with_last_key(address, any_key);
-    return froms_.has_within(resource) || tos_.has_within(resource);
+    return froms_.has_within(resource) || tos_.has_within(resource) ? std::nullopt : next;
   }
 
   /// Returns the objects that `move` takes, with their new addresses. Terraform skips a module, a
