@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <map>
-#include <numeric>
+#include <ranges>
 #include <set>
 #include <string>
 #include <string_view>
@@ -129,8 +129,7 @@ inline std::vector<std::size_t> written_order(const EvaluatedValue& value) {
   constexpr std::string_view names[] = {"Version",     "Id",        "Statement",    "Sid",
                                         "Effect",      "Action",    "NotAction",    "Resource",
                                         "NotResource", "Principal", "NotPrincipal", "Condition"};
-  std::vector<std::size_t> order(value.size());
-  std::ranges::iota(order, std::size_t{0});
+  auto order = std::ranges::to<std::vector>(std::views::iota(0UZ, value.size()));
   const auto rank = [&](std::size_t i) {
     return std::pair(std::ranges::find(names, value.key(i)), i);
   };

@@ -15,8 +15,8 @@
 #include <iterator>
 #include <map>
 #include <memory>
-#include <numeric>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <string>
 #include <string_view>
@@ -73,9 +73,10 @@ class ChangeIndex {
       if (found == by_step_.end()) return unreadable_;
       if (fewest == nullptr || found->second.size() < fewest->size()) fewest = &found->second;
     }
-    std::vector<std::size_t> out(fewest == nullptr ? addresses_.size() : 0);
-    std::ranges::iota(out, std::size_t{0});
-    if (fewest != nullptr) std::ranges::merge(*fewest, unreadable_, std::back_inserter(out));
+    if (fewest == nullptr)
+      return std::ranges::to<std::vector>(std::views::iota(0UZ, addresses_.size()));
+    std::vector<std::size_t> out;
+    std::ranges::merge(*fewest, unreadable_, std::back_inserter(out));
     return out;
   }
 
