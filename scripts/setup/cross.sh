@@ -16,6 +16,8 @@ if [[ ! -f $prefix/clang.cfg ]]; then
   sysroot=$prefix/$target/sysroot
   if [[ $1 == windows ]]; then
     flags=(--sysroot="$sysroot/usr" -stdlib++-isystem"$gcc/include/c++"{,"/$target",/backward} "-L$gcc")
+    # Boost takes clang with these libraries for a g++ without <mutex>, and then Boost.JSON does not compile.
+    flags+=(-DBOOST_SYSTEM_DISABLE_THREADS)
   else
     flags=(--sysroot="$sysroot" --gcc-install-dir="$gcc" "-L$prefix/$target/lib")
   fi
