@@ -18,6 +18,8 @@ if [[ ! -f $prefix/clang.cfg ]]; then
     flags=(--sysroot="$sysroot/usr" -stdlib++-isystem"$gcc/include/c++"{,"/$target",/backward} "-L$gcc")
     # Boost takes clang with these libraries for a g++ without <mutex>, and then Boost.JSON does not compile.
     flags+=(-DBOOST_SYSTEM_DISABLE_THREADS)
+    # The tests use std::generator, which needs this. For mingw-w64, it is not clang's default.
+    flags+=(-fsized-deallocation)
   else
     flags=(--sysroot="$sysroot" --gcc-install-dir="$gcc" "-L$prefix/$target/lib")
   fi
