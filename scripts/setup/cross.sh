@@ -16,8 +16,8 @@ if [[ ! -f $prefix/clang.cfg ]]; then
   sysroot=$prefix/$target/sysroot
   if [[ $1 == windows ]]; then
     flags=(--sysroot="$sysroot/usr" -stdlib++-isystem"$gcc/include/c++"{,"/$target",/backward} "-L$gcc")
-    # Boost takes clang with these libraries for a g++ without <mutex>, and then Boost.JSON does not compile.
-    flags+=(-DBOOST_SYSTEM_DISABLE_THREADS)
+    # clang poses as g++ 4.2. Boost believes that these libraries lack <mutex> before g++ 6, and then does not compile.
+    flags+=(-fgnuc-version=6)
     # The tests use std::generator, which needs this. For mingw-w64, it is not clang's default.
     flags+=(-fsized-deallocation)
   else
