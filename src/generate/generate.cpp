@@ -115,7 +115,7 @@ std::string generate(const Options& options) {
     const std::filesystem::path target = filesystem_path(options.output) / library.common_header();
     write_file(filesystem_path(options.depfile), inputs.make_rule(tfpp::PathText(target)));
     // The target of the rule must end up newer than the inputs, even if nothing has changed.
-    last_write_time(target, last_write_time(filesystem_path(options.depfile)));
+    last_write_time(target, std::filesystem::file_time_type::clock::now());
   }
   return summary;
 }

@@ -8,6 +8,7 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <chrono>
 #include <filesystem>
 #include <string>
 #include <vector>
@@ -110,6 +111,20 @@ BOOST_AUTO_TEST_CASE(the_depfile_lists_the_inputs) {
   BOOST_TEST(says(text("d"), {"a_b/common.hpp:", "a\\ b \\\n", "a\\ b/main.tf.json"}));
   BOOST_TEST(says(text("d"), {"shapes.json"}));
   BOOST_TEST(says(text("a_b/module.hpp"), {"tf::refer<tf::Number>(*this, \"o\")"}));
+}
+
+// Ninja compiles the users of the classes only if the target has become newer.
+BOOST_AUTO_TEST_CASE(the_target_of_an_unchanged_depfile_is_renewed) {
+  namespace fs = std::filesystem;
+  const auto run = [&] {
+    gen({shapes_option, "--name=infra", "--depfile=" + (folder.path() / "d").string()});
+  };
+  run();
+  const fs::path target = folder.path() / "infra/common.hpp";
+  const auto earlier = fs::last_write_time(target) - std::chrono::hours(1);
+  for (const fs::path& file : {target, folder.path() / "d"}) fs::last_write_time(file, earlier);
+  run();
+  BOOST_TEST((fs::last_write_time(target) > earlier));
 }
 
 BOOST_AUTO_TEST_CASE(asks_terraform_for_a_provider) {
