@@ -9,7 +9,7 @@ import sys
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[1]
-INCLUDE = re.compile(r"#include <(tfpp/.*)>")
+INCLUDE = re.compile(r"#include <(tfpp/[^>]*)>")
 ONCE = "#pragma once"
 
 
@@ -23,7 +23,7 @@ def expand(name, seen):
         seen.add(name)
     yield f"// {name}"
     for line in lines:
-        if match := INCLUDE.fullmatch(line):
+        if match := INCLUDE.match(line):
             yield from expand(match[1], seen)
         elif line != ONCE and not line.startswith("// SPDX-"):
             yield line
