@@ -11,6 +11,7 @@
 
 #include <tfpp/api/language/diagnostic/finding.hpp>
 #include <tfpp/impl/base/compiler.hpp>
+#include <tfpp/impl/base/empty.hpp>
 #include <tfpp/impl/base/text_stream.hpp>
 
 #include <concepts>
@@ -204,8 +205,8 @@ class Diagnostics {
 
 template <detail::Included>
 const Diagnostics& Error::diagnostics() const noexcept {
-  static const Diagnostics none;
-  return diagnostics_.empty() ? none : *diagnostics_.get<Diagnostics>();
+  return diagnostics_.empty() ? detail::lasting_empty<Diagnostics>()
+                              : *diagnostics_.get<Diagnostics>();
 }
 
 namespace detail {

@@ -340,7 +340,7 @@ struct DocumentAccess {
   static BodyStore& header(Document& document) { return document.checked().header_; }
   static Source& source(Document& document) { return document.checked().source_; }
   static const Source& source(const Document& document) { return document.checked().source_; }
-  static const std::string& loss(const Document& document) {
+  TFPP_HIDDEN static const std::string& loss(const Document& document) {
     static const std::string moved =
         "it has been moved from, as by std::move(document).add(...); use the result of that call, "
         "or assign to the document before you use it again";
