@@ -115,7 +115,6 @@ BOOST_AUTO_TEST_CASE(the_depfile_lists_the_inputs) {
 
 // Ninja compiles the users of the classes only if the target has become newer.
 BOOST_AUTO_TEST_CASE(the_target_of_an_unchanged_depfile_is_renewed) {
-  namespace fs = std::filesystem;
   const auto run = [&] {
     gen({shapes_option, "--name=infra", "--depfile=" + (folder.path() / "d").string()});
   };
