@@ -11,7 +11,6 @@
 
 #include <tfpp/api/language/diagnostic/finding.hpp>
 #include <tfpp/impl/base/compiler.hpp>
-#include <tfpp/impl/base/empty.hpp>
 #include <tfpp/impl/base/text_stream.hpp>
 
 #include <concepts>
@@ -205,8 +204,8 @@ class Diagnostics {
 
 template <detail::Included>
 const Diagnostics& Error::diagnostics() const noexcept {
-  return diagnostics_.empty() ? detail::lasting_empty<Diagnostics>()
-                              : *diagnostics_.get<Diagnostics>();
+  static const Diagnostics none;
+  return diagnostics_.empty() ? none : *diagnostics_.get<Diagnostics>();
 }
 
 namespace detail {

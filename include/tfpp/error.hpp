@@ -43,7 +43,7 @@ class TFPP_VISIBLE Error : public std::runtime_error {
   ///
   ///     for (const Diagnostic& each : error.diagnostics()) reply(each.path, each.detail);
   template <detail::Included = detail::DiagnosticHeader>
-  [[nodiscard]] const Diagnostics& diagnostics() const noexcept;
+  [[nodiscard]] TFPP_HIDDEN const Diagnostics& diagnostics() const noexcept;
 
  private:
   detail::Opaque diagnostics_{};
