@@ -102,7 +102,8 @@ echo '== rename and change at once'
 sed -i 's/"api": 8080/"orders": 8081/' settings.json
 ! build/generate 2>"$work/log" || fail 'a loss was saved'
 [[ -z $(git status --porcelain terraform) ]] || fail 'the refused save wrote something'
-line=$(grep -om1 'Moved(.*)' "$work/log")
+line=$(sed -nE 's/^  dev:([^ ]+) -> ([^ ]+) .*/Moved("\1", "\2")/p' "$work/log")
+[[ $line == 'Moved("terraform_data.api", "terraform_data.orders")' ]] || fail "$(<"$work/log")"
 sed -i "s/^  return root;/  root.add($line);\n&/" configuration.cpp
 cmake --build build --target generate tests
 build/generate
@@ -191,9 +192,8 @@ sed -i -e 's/version("1.0.0")/version("1.1.0")/' -e 's/"blue", 2000), service("c
   -e 's|^  tfpp::Project project;|&\n  project.add(tfpp::LocalModule("modules/dns").copy(".", PROJECT_DIRECTORY "/dns"));|' configuration.cpp
 cmake --build build --target generate
 ! build/generate 2>"$work/log" || fail 'a loss was saved'
-line=$(grep -o 'project.move_scope(.*)' "$work/log")
-[[ $line == 'project.move_scope("blue", "green")' ]] || fail "$(<"$work/log")"
-sed -i "s/^  return project;/  $line;\n&/" configuration.cpp
+grep -q 'dev:terraform_data.blue_cache.*terraform_data.green_cache' "$work/log" || fail "$(<"$work/log")"
+sed -i 's/^  return project;/  project.move_scope("blue", "green");\n&/' configuration.cpp
 rebuild
 build/generate --accept-losses module.dns
 [[ $(build/tests 2>&1) == *'1.0.0 does not satisfy'* ]] || fail 'an old module went unnoticed'
