@@ -9,8 +9,9 @@ case $1 in
   aarch64) package=gxx_impl_linux-aarch64 target=aarch64-conda-linux-gnu ;;
   *) echo "cross.sh: expected windows or aarch64" >&2 && exit 2 ;;
 esac
-if [[ ! -f $prefix/clang.cfg ]]; then
+if [[ ! $prefix/clang.cfg -nt ${BASH_SOURCE[0]} ]]; then
   command -v micromamba >/dev/null || { echo "install micromamba to get the libraries for $1" >&2 && exit 1; }
+  rm -rf "$prefix"
   micromamba create -y -q -p "$prefix" --override-channels -c conda-forge "$package>=15" >&2
   gcc=$(echo "$prefix/lib/gcc/$target"/*)
   sysroot=$prefix/$target/sysroot

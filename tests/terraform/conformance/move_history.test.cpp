@@ -224,11 +224,17 @@ BOOST_AUTO_TEST_SUITE(conformance_move_history, *tfpp_test::needs_terraform())
 // A round makes 45 refactorings.
 BOOST_AUTO_TEST_CASE(nothing_is_destroyed_without_notice, *tfpp_test::random_test()) {
   tfpp_test::Random random(322);
-  for (std::size_t round = 0; round < tfpp_test::test_rounds(); ++round) {
+  // A history that Terraform rejects is rare, and is replaced with another.
+  std::size_t rounds = tfpp_test::test_rounds();
+  for (std::size_t round = 0; round < rounds; ++round) {
     BOOST_TEST_INFO_SCOPE("round " << round);
     Batch batch(random, 15);
     for (int i = 0; i < 3 && !batch.is_rejected(); ++i) batch.advance();
-    if (batch.is_rejected()) continue;
+    if (batch.is_rejected()) {
+      ++rounds;
+      BOOST_TEST_REQUIRE(rounds <= 3 * tfpp_test::test_rounds());
+      continue;
+    }
     batch.catch_up_from(0);
     batch.catch_up_from(1);
   }

@@ -168,27 +168,54 @@ BOOST_AUTO_TEST_CASE(a_move_that_names_a_resource_turns_off_its_implied_move) {
            {"b would be destroyed: it is moved to a, which is not declared"}));
 }
 
+/// A root that calls `./m`, which has renamed its call of the module `inner`.
+Files nested(const std::string& root, const std::string& inner) {
+  return {{"main.tf", root},
+          {"m/main.tf", call("in", "../n") + moved("module.old", "module.in")},
+          {"n/main.tf", inner}};
+}
+
 BOOST_AUTO_TEST_CASE(an_implied_move_can_close_a_cycle) {
-  const auto tree = [](const std::string& root, const std::string& count) {
-    return Files{{"main.tf", root},
-                 {"m/main.tf", call("in", "../n") + moved("module.old", "module.in")},
-                 {"n/main.tf", thing("a", "1", count)}};
-  };
-  const std::string single = call("m", "./m");
-  const std::string counted = call("m", "./m", "count = 1");
-  const std::string by_hand = counted + moved("module.m", "module.m[0]");
-  for (const auto& [was, is] : {std::pair("", "count = 1"), std::pair("count = 1", "")}) {
-    const Versions both(tree(single, was), tree(by_hand, is));
-    BOOST_TEST(says(both.complaint(), {"module.m: Terraform rejects", "a version of its own"}));
+  const std::string root = call("m", "./m");
+  const std::string by_hand = call("m", "./m", "count = 1") + moved("module.m", "module.m[0]");
+  const std::string single = thing("a", "1");
+  const std::string counted = thing("a", "1", "count = 1");
+  const std::string read = single + "data x_y a {}";
+  const std::string reads = single + "data x_y a { count = 1 }";
+  for (const auto& [was, is] :
+       {std::pair(single, counted), std::pair(counted, single), std::pair(read, reads)}) {
+    const Versions both(nested(root, was), nested(by_hand, is));
+    BOOST_TEST(says(both.complaint(), {"module.m: Terraform rejects", "write a moved block"}));
     BOOST_TEST(says(both.moves(), {"Terraform rejects its move to module.m[0]"}));
-    BOOST_TEST(Versions(tree(single, was), tree(by_hand, was)).complaint() == "");
+    BOOST_TEST(Versions(nested(root, was), nested(by_hand, was)).complaint() == "");
   }
-  // A proposed move is narrow enough to avoid the cycle.
-  BOOST_TEST(Versions(tree(single, ""), tree(counted, "count = 1")).moves() ==
+  const std::string advised = counted + moved("terraform_data.a", "terraform_data.a[0]");
+  BOOST_TEST(Versions(nested(root, single), nested(by_hand, advised)).complaint() == "");
+}
+
+BOOST_AUTO_TEST_CASE(the_keys_of_a_variable_file_can_close_a_cycle) {
+  const std::string root = "variable keys {}\n" + call("m", "./m", "for_each = toset(var.keys)");
+  Files before = nested(root, thing("a", "1"));
+  Files after =
+      nested(root + moved(R"(module.m["x"])", R"(module.m["y"])"), thing("a", "1", "count = 1"));
+  before["prod.tfvars"] = R"(keys = ["x"])";
+  after["prod.tfvars"] = R"(keys = ["y"])";
+  BOOST_TEST(says(Versions(before, after).complaint(), {"with prod.tfvars", "forms a cycle"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_proposed_move_is_narrow_enough_to_avoid_a_cycle) {
+  const Files first = nested(call("m", "./m"), thing("a", "1"));
+  const Files second = nested(call("m", "./m", "count = 1"), thing("a", "1"));
+  const Files third = nested(call("m", "./m", "count = 1"), thing("a", "1", "count = 1"));
+  BOOST_TEST(Versions(first, third).moves() ==
              "module.m.module.in.a -> module.m[0].module.in.a[0] (same content)\n");
+  BOOST_TEST(Versions(third, first).moves() ==
+             "module.m[0].module.in.a[0] -> module.m.module.in.a (same content)\n");
   const History history;
-  history.save(tree(single, ""));
-  BOOST_TEST(!history.save(tree(counted, "count = 1")).contains("module.m -> "));
+  for (const Files& version : {first, second}) history.save(version);
+  BOOST_TEST(history.recorded() == "module.m > module.m[0]; ");
+  history.save(third);
+  BOOST_TEST(history.recorded() == "?");
 }
 
 BOOST_AUTO_TEST_CASE(an_address_that_passes_to_another_object_is_not_kept) {

@@ -28,8 +28,8 @@ class YamlPlaces {
   /// place.
   static std::size_t add(const std::string& message) {
     enable();
-    const std::scoped_lock lock(mutex());
     YamlPlaces& all = shared();
+    const std::scoped_lock lock(all.mutex_);
     if (const auto known = all.indexes_.find(message); known != all.indexes_.end())
       return known->second;
     if (all.texts_.size() > (UINT16_MAX >> yaml_note_bits)) return unnamed;
@@ -40,26 +40,22 @@ class YamlPlaces {
  private:
   static constexpr std::size_t unnamed = 1;
 
-  TFPP_VISIBLE static std::mutex& mutex() {
-    static std::mutex one;
-    return one;
-  }
-
-  /// @pre `mutex()` is locked.
   TFPP_VISIBLE static YamlPlaces& shared() {
     // A static document may outlive any other static object. An initializer would need a guard,
     // which is unsafe in a visible function; see `TFPP_HIDDEN`.
+    static std::once_flag once;
     static YamlPlaces* all = nullptr;
-    if (all == nullptr) all = new YamlPlaces();
+    std::call_once(once, [] { all = new YamlPlaces(); });
     return *all;
   }
 
   static std::string text_of(std::size_t index) {
-    const std::scoped_lock lock(mutex());
     YamlPlaces& all = shared();
+    const std::scoped_lock lock(all.mutex_);
     return index < all.texts_.size() ? all.texts_[index] : std::string();
   }
 
+  std::mutex mutex_{};
   std::vector<std::string> texts_ = {"", std::string(advice_on_number)};
   std::map<std::string, std::size_t> indexes_{};
 };

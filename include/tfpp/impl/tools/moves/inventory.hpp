@@ -166,8 +166,9 @@ class Inventory final : private SymbolicContents {
   void add_block(ModuleInstance& module, const BlockView& block, InstanceAddress place,
                  std::vector<std::string> unknowns) {
     place.steps.push_back({address_after({}, block)});
-    if (!is_recorded() && block.row() == grammar::resource_block &&
-        !block.argument("for_each").exists())
+    const bool has_implied_moves =
+        block.row() == grammar::resource_block || block.row() == grammar::data_block;
+    if (!is_recorded() && has_implied_moves && !block.argument("for_each").exists())
       declarations_.is_counted.emplace(place.without_keys(), block.argument("count").exists());
     BlockInstances& all = instances(module, block);
     const InstanceList& list = all.list;

@@ -129,7 +129,7 @@ class MoveOutcome {
 
   /// Returns the statements that make every plan of `state` fail.
   static std::vector<MoveWarning> rejected_in(const MoveGraph& graph,
-                                              const std::vector<InstanceAddress>& state = {}) {
+                                              const std::vector<InstanceAddress>& state) {
     const std::vector<bool> is_in_cycle = graph.cycles_with(state);
     std::vector<MoveWarning> out;
     for (std::size_t i = 0; i < graph.statements().size(); ++i) {
@@ -138,8 +138,8 @@ class MoveOutcome {
       std::string_view reason;
       if (is_in_cycle[i])
         reason =
-            "it forms a cycle with the implied move of a resource in the module that gains or "
-            "loses count; make that change in a version of its own";
+            "it forms a cycle with an implied move; where a block in that module gains or loses "
+            "count, write a moved block next to it";
       if (graph.is_in_cycle(i)) reason = "the moves form a cycle";
       if (fault == MoveGraph::Fault::declared) reason = "the address is still declared";
       if (fault == MoveGraph::Fault::ambiguous) reason = "another move has the same from or to";

@@ -126,11 +126,13 @@ class PossibleLosses {
     std::vector<MoveWarning> out;
     if (!has_moves_ || open_blocks_.empty()) return out;
     const OfferedValues offered(after_);
+    const OfferedValues old(before_);
     for (const auto& [path, values] : offered.by_file()) {
       if (path.empty()) continue;
       const Inventory after(with_values(after_, values));
-      const MoveGraph graph = moves_in(after);
-      for (MoveWarning& move : MoveOutcome::rejected_in(graph))
+      const Inventory before(
+          with_values(before_, old.by_file().at(old.by_file().contains(path) ? path : "")));
+      for (MoveWarning& move : MoveOutcome::rejected_in(moves_in(after), before.state()))
         out.push_back({std::move(move.address), joined({"with ", path, ", ", move.reason})});
     }
     return out;

@@ -19,7 +19,7 @@ struct DeclaredAddresses {
   AddressTree unknown{};
   /// The instances of modules whose files cannot be read.
   AddressTree unread{};
-  /// For each resource without `for_each`, by its address without keys: whether it has `count`.
+  /// Whether each resource and data source without `for_each` has `count`, by its keyless address.
   std::map<InstanceAddress, bool> is_counted{};
   std::vector<MoveStatement> moves{};
   /// Patterns for what `removed` blocks name, without and with `destroy = false`.
