@@ -215,7 +215,9 @@ BOOST_AUTO_TEST_CASE(a_proposed_move_is_narrow_enough_to_avoid_a_cycle) {
   for (const Files& version : {first, second}) history.save(version);
   BOOST_TEST(history.recorded() == "module.m > module.m[0]; ");
   history.save(third);
-  BOOST_TEST(history.recorded() == "?");
+  BOOST_TEST(history.recorded() ==
+             "module.m.module.in.a > module.m[0].module.in.a; "
+             "module.m[0].module.in.a > module.m[0].module.in.a[0]; ");
 }
 
 BOOST_AUTO_TEST_CASE(an_address_that_passes_to_another_object_is_not_kept) {
