@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/document/tape/yaml_doubts.hpp>
 
+#include <atomic>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -43,9 +44,11 @@ class YamlPlaces {
   TFPP_VISIBLE static YamlPlaces& shared() {
     // A static document may outlive any other static object. An initializer would need a guard,
     // which is unsafe in a visible function; see `TFPP_HIDDEN`.
-    static std::once_flag once;
-    static YamlPlaces* all = nullptr;
-    std::call_once(once, [] { all = new YamlPlaces(); });
+    static std::atomic<YamlPlaces*> all = nullptr;
+    if (YamlPlaces* known = all; known == nullptr) {
+      auto* const fresh = new YamlPlaces();
+      if (!all.compare_exchange_strong(known, fresh)) delete fresh;
+    }
     return *all;
   }
 
