@@ -63,7 +63,7 @@ Value f() { return std::map<app::Size, int>(); }
 Value f() { return app::Hosts(); }
 #elif defined(CASE_optional)
 // expect-first-error: has its own tag_invoke.*value_from.*emit_value
-Value f() { return app::Port(); }
+void f(Body& body) { body.set("port", app::Port()); }
 #elif defined(CASE_variant)
 // expect-first-error: has its own tag_invoke.*value_from.*emit_value
 Value f() { return app::Zone(); }
