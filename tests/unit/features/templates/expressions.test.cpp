@@ -85,6 +85,20 @@ BOOST_AUTO_TEST_CASE(a_test_for_instances_goes_if_the_branch_keeps_the_dependenc
     BOOST_TEST(rest_of(stays) == stays);
 }
 
+BOOST_AUTO_TEST_CASE(the_last_interpolation_of_a_string_stays_a_string) {
+  const auto text = [](const std::string& part) {
+    return "\"${" + part + R"(}${var.on ? "" : "-"}")";
+  };
+  for (const std::string& value :
+       {"[for x in var.ids : " + text("x") + "]", text("var.id"), text("var.ids[0]"), text("u.v.a"),
+        text("element(var.ids, 0)"), text("u.v.on ? var.id : var.ids[0]")}) {
+    const std::string rest = rest_of("jsonencode(" + value + ")");
+    BOOST_TEST(rest.contains("tostring("), value << " became " << rest);
+  }
+  BOOST_TEST(rest_of("jsonencode(" + text("lower(u.v.a)") + ")") == "jsonencode(lower(u.v.a))");
+  BOOST_TEST(rest_of(text("var.id")) == "c.d.id");
+}
+
 BOOST_AUTO_TEST_CASE(a_branch_has_the_type_that_it_shares_with_the_other) {
   BOOST_TEST(rest_of(R"(var.on ? 1 : "a")") == R"("1")");
   BOOST_TEST(rest_of(R"(jsonencode(var.on ? [1, "a"] : []))") == R"(jsonencode(["1", "a"]))");

@@ -128,7 +128,7 @@ class ArgumentWriter {
 
   void append_text(const Term& term, const TypeRequirements& requirements) {
     const StringTemplatePrinter text = printer_.print_string_template(term);
-    if (const std::optional<Code> lone = text.lone_expression(requirements))
+    if (const std::optional<Code> lone = printer_.lone_expression(text, requirements))
       return value_.append(node_of(expression_of(*lone)));
     value_.append(node_of(Value(Expr(ExprView{text.unquoted(), Precedence::primary, true}))));
   }

@@ -25,12 +25,11 @@ class StringTemplatePrinter {
     append(text);
   }
 
-  /// Returns the expression if it is all that remains. `"${a}"` would not make it a string.
-  [[nodiscard]] std::optional<Code> lone_expression(const TypeRequirements& requirements) const {
-    if (pieces_.size() != 2 || !lone_ || !pieces_[0].literal.empty() || !pieces_[1].literal.empty())
-      return std::nullopt;
-    if (requirements.string_conversion && !is_lone_string_) return call_code("tostring", *lone_);
-    return Code{lone_->text, lone_->precedence};
+  /// Returns the interpolated term if it is all that remains, or else null.
+  [[nodiscard]] const Term* lone_term() const {
+    const bool is_alone =
+        pieces_.size() == 2 && pieces_[0].literal.empty() && pieces_[1].literal.empty();
+    return is_alone ? lone_ : nullptr;
   }
 
   /// Returns the template as JSON has it.
@@ -77,10 +76,8 @@ class StringTemplatePrinter {
     } else if (const std::optional<std::string> literal = literal_of(term)) {
       pieces_.back().literal += *literal;
     } else if (!is_directive) {
-      lone_ = print_(term, {});
-      is_lone_string_ =
-          term.value.kind() == EvaluatedKind::string && term.form != TermForm::conversion;
-      append_sequence(joined({"${", lone_->as_argument(), "}"}));
+      lone_ = &term;
+      append_sequence(joined({"${", print_(term, {}).as_argument(), "}"}));
     } else if (term.form == TermForm::loop) {
       append_loop(term);
     } else {
@@ -136,8 +133,7 @@ class StringTemplatePrinter {
   PrintTerm print_;
   std::vector<Piece> pieces_{Piece()};
   /// The last interpolated expression.
-  std::optional<Code> lone_{};
-  bool is_lone_string_ = false;
+  const Term* lone_ = nullptr;
 };
 
 }  // namespace tfpp::detail

@@ -43,6 +43,21 @@ class TermPrinter {
     return text;
   }
 
+  /// Returns the expression if it is all that remains of `text`. `"${a}"` would not make it a
+  /// string.
+  std::optional<Code> lone_expression(const StringTemplatePrinter& text,
+                                      const TypeRequirements& requirements) {
+    const Term* const lone = text.lone_term();
+    if (lone == nullptr) return std::nullopt;
+    // A string may owe its type to a variable, so it gets the requirement too.
+    const bool is_string = lone->value.kind() == EvaluatedKind::string;
+    const bool was_in_string = std::exchange(is_in_string_, true);
+    const Code code = print(*lone, {is_string && requirements.string_conversion});
+    is_in_string_ = was_in_string;
+    if (requirements.string_conversion && !is_string) return call_code("tostring", code);
+    return Code{code.text, code.precedence};
+  }
+
  private:
   Code print_by_form(const Term& term, const TypeRequirements& requirements) {
     switch (term.form) {
@@ -98,7 +113,7 @@ class TermPrinter {
   Code template_text(const Term& term, const TypeRequirements& requirements) {
     const StringTemplatePrinter text = print_string_template(term);
     if (!term.depends_on_values && has_native_source(term)) return SourceEdit(term).finish();
-    if (std::optional<Code> lone = text.lone_expression(requirements)) return *lone;
+    if (std::optional<Code> lone = lone_expression(text, requirements)) return *lone;
     if (term.is_heredoc && !is_in_string_) return text.heredoc();
     return text.quoted();
   }
