@@ -38,8 +38,9 @@ std::string without_fmt_defects(std::string_view text) {
                : line;
     out += '\n';
   }
-  for (const std::string_view key : {"[null]", "[true]", "[false]"})
-    for (std::size_t at = 0; (at = out.find(key, at)) != std::string::npos;) out[++at] = 'x';
+  // A comment may stand next to the key. Elsewhere, these words are formatted like any other name.
+  for (const std::string_view key : {"null", "true", "false"})
+    for (std::size_t at = 0; (at = out.find(key, at)) != std::string::npos;) out[at + 3] = 'x';
   return out;
 }
 
