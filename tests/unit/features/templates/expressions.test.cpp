@@ -99,6 +99,19 @@ BOOST_AUTO_TEST_CASE(the_last_interpolation_of_a_string_stays_a_string) {
   BOOST_TEST(rest_of(text("var.id")) == "c.d.id");
 }
 
+// This would not end if each level printed its content twice.
+BOOST_AUTO_TEST_CASE(nested_strings_with_one_interpolation_are_printed_once) {
+  std::string nested = "u.v.a";
+  std::string expected = nested;
+  for (int depth = 0; depth < 40; ++depth) {
+    nested.insert(0, "\"${lower(").append(R"()}${var.on ? "" : "-"}")");
+    expected.insert(0, "lower(").append(")");
+  }
+  std::string rest = rest_of(nested);
+  std::erase_if(rest, [](char c) { return c == ' ' || c == '\n' || c == ','; });
+  BOOST_TEST(rest == expected);
+}
+
 BOOST_AUTO_TEST_CASE(a_branch_has_the_type_that_it_shares_with_the_other) {
   BOOST_TEST(rest_of(R"(var.on ? 1 : "a")") == R"("1")");
   BOOST_TEST(rest_of(R"(jsonencode(var.on ? [1, "a"] : []))") == R"(jsonencode(["1", "a"]))");

@@ -127,9 +127,9 @@ class ArgumentWriter {
   }
 
   void append_text(const Term& term, const TypeRequirements& requirements) {
-    const StringTemplatePrinter text = printer_.print_string_template(term);
-    if (const std::optional<Code> lone = printer_.lone_expression(text, requirements))
+    if (const std::optional<Code> lone = printer_.lone_expression(term, requirements))
       return value_.append(node_of(expression_of(*lone)));
+    const StringTemplatePrinter text = printer_.print_string_template(term);
     value_.append(node_of(Value(Expr(ExprView{text.unquoted(), Precedence::primary, true}))));
   }
 

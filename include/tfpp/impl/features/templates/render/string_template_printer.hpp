@@ -5,6 +5,7 @@
 #include <tfpp/impl/features/templates/render/code.hpp>
 #include <tfpp/impl/features/templates/render/name_uses.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -25,11 +26,17 @@ class StringTemplatePrinter {
     append(text);
   }
 
-  /// Returns the interpolated term if it is all that remains, or else null.
-  [[nodiscard]] const Term* lone_term() const {
-    const bool is_alone =
-        pieces_.size() == 2 && pieces_[0].literal.empty() && pieces_[1].literal.empty();
-    return is_alone ? lone_ : nullptr;
+  /// Returns the interpolated term if it is all that remains of `text`, or else null.
+  static const Term* lone_term(const Term& text) {
+    if (text.form != TermForm::string_template)
+      return literal_of(text) || is_directive(text) ? nullptr : &text;
+    const Term* lone = nullptr;
+    for (const TermPart& part : text.parts()) {
+      if (is_empty(part.term)) continue;
+      if (lone != nullptr) return nullptr;
+      lone = &part.term;
+    }
+    return lone == nullptr ? nullptr : lone_term(*lone);
   }
 
   /// Returns the template as JSON has it.
@@ -68,15 +75,22 @@ class StringTemplatePrinter {
     return string_of(constant_term(term.value));
   }
 
+  static bool is_directive(const Term& term) {
+    return term.source && term.form != TermForm::constant &&
+           term.node().kind() >= SyntaxKind::template_if;
+  }
+
+  static bool is_empty(const Term& term) {
+    if (term.form != TermForm::string_template) return literal_of(term) == "";
+    return std::ranges::all_of(term.parts(), is_empty, &TermPart::term);
+  }
+
   void append(const Term& term) {
-    const bool is_directive = term.source && term.form != TermForm::constant &&
-                              term.node().kind() >= SyntaxKind::template_if;
     if (term.form == TermForm::string_template) {
       for (const TermPart& part : term.parts()) append(part.term);
     } else if (const std::optional<std::string> literal = literal_of(term)) {
       pieces_.back().literal += *literal;
-    } else if (!is_directive) {
-      lone_ = &term;
+    } else if (!is_directive(term)) {
       append_sequence(joined({"${", print_(term, {}).as_argument(), "}"}));
     } else if (term.form == TermForm::loop) {
       append_loop(term);
@@ -132,8 +146,6 @@ class StringTemplatePrinter {
   NameUses& uses_;
   PrintTerm print_;
   std::vector<Piece> pieces_{Piece()};
-  /// The last interpolated expression.
-  const Term* lone_ = nullptr;
 };
 
 }  // namespace tfpp::detail

@@ -43,16 +43,16 @@ class TermPrinter {
     return text;
   }
 
-  /// Returns the expression if it is all that remains of `text`. `"${a}"` would not make it a
+  /// Prints `a` if only `"${a}"` remains of `text`, because those quotes would not make it a
   /// string.
-  std::optional<Code> lone_expression(const StringTemplatePrinter& text,
-                                      const TypeRequirements& requirements) {
-    const Term* const lone = text.lone_term();
+  std::optional<Code> lone_expression(const Term& text, const TypeRequirements& requirements) {
+    const Term* const lone = StringTemplatePrinter::lone_term(text);
     if (lone == nullptr) return std::nullopt;
-    // A string may owe its type to a variable, so it gets the requirement too.
+    // An element of a `list(string)` variable is a string only if the list is converted.
     const bool is_string = lone->value.kind() == EvaluatedKind::string;
     const bool was_in_string = std::exchange(is_in_string_, true);
-    const Code code = print(*lone, {is_string && requirements.string_conversion});
+    const Code code =
+        print(*lone, {.string_conversion = is_string && requirements.string_conversion});
     is_in_string_ = was_in_string;
     if (requirements.string_conversion && !is_string) return call_code("tostring", code);
     return Code{code.text, code.precedence};
@@ -111,9 +111,11 @@ class TermPrinter {
   }
 
   Code template_text(const Term& term, const TypeRequirements& requirements) {
+    const bool is_unchanged = !term.depends_on_values && has_native_source(term);
+    if (!is_unchanged)
+      if (std::optional<Code> lone = lone_expression(term, requirements)) return *lone;
     const StringTemplatePrinter text = print_string_template(term);
-    if (!term.depends_on_values && has_native_source(term)) return SourceEdit(term).finish();
-    if (std::optional<Code> lone = lone_expression(text, requirements)) return *lone;
+    if (is_unchanged) return SourceEdit(term).finish();
     if (term.is_heredoc && !is_in_string_) return text.heredoc();
     return text.quoted();
   }
