@@ -168,7 +168,7 @@ BOOST_AUTO_TEST_CASE(a_move_that_names_a_resource_turns_off_its_implied_move) {
            {"b would be destroyed: it is moved to a, which is not declared"}));
 }
 
-/// A root that calls `./m`, which has renamed its call of the module `inner`.
+/// A root that calls `./m`, which has renamed its call of `../n`. `inner` is the text of `../n`.
 Files nested(const std::string& root, const std::string& inner) {
   return {{"main.tf", root},
           {"m/main.tf", call("in", "../n") + moved("module.old", "module.in")},
@@ -180,10 +180,10 @@ BOOST_AUTO_TEST_CASE(an_implied_move_can_close_a_cycle) {
   const std::string by_hand = call("m", "./m", "count = 1") + moved("module.m", "module.m[0]");
   const std::string single = thing("a", "1");
   const std::string counted = thing("a", "1", "count = 1");
-  const std::string read = single + "data x_y a {}";
-  const std::string reads = single + "data x_y a { count = 1 }";
-  for (const auto& [was, is] :
-       {std::pair(single, counted), std::pair(counted, single), std::pair(read, reads)}) {
+  const std::string single_data = single + "data x_y a {}";
+  const std::string counted_data = single + "data x_y a { count = 1 }";
+  for (const auto& [was, is] : {std::pair(single, counted), std::pair(counted, single),
+                                std::pair(single_data, counted_data)}) {
     const Versions both(nested(root, was), nested(by_hand, is));
     BOOST_TEST(says(both.complaint(), {"module.m: Terraform rejects", "write a moved block"}));
     BOOST_TEST(says(both.moves(), {"Terraform rejects its move to module.m[0]"}));

@@ -130,8 +130,9 @@ class PossibleLosses {
     for (const auto& [path, values] : offered.by_file()) {
       if (path.empty()) continue;
       const Inventory after(with_values(after_, values));
-      const Inventory before(
-          with_values(before_, old.by_file().at(old.by_file().contains(path) ? path : "")));
+      // Before a file existed, its deployment had the default values.
+      const std::string old_path = old.by_file().contains(path) ? path : "";
+      const Inventory before(with_values(before_, old.by_file().at(old_path)));
       for (MoveWarning& move : MoveOutcome::rejected_in(moves_in(after), before.state()))
         out.push_back({std::move(move.address), joined({"with ", path, ", ", move.reason})});
     }

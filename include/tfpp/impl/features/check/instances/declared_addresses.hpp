@@ -19,7 +19,8 @@ struct DeclaredAddresses {
   AddressTree unknown{};
   /// The instances of modules whose files cannot be read.
   AddressTree unread{};
-  /// Whether each resource and data source without `for_each` has `count`, by its keyless address.
+  /// For each resource and data source without `for_each`, by its address without keys: whether it
+  /// has `count`.
   std::map<InstanceAddress, bool> is_counted{};
   std::vector<MoveStatement> moves{};
   /// Patterns for what `removed` blocks name, without and with `destroy = false`.
