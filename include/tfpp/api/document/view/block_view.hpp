@@ -149,9 +149,11 @@ class BlockView : public detail::bases::BlockViewBase {
   [[nodiscard]] std::vector<BlockView> static_blocks(std::string_view type) const;
   /// @private Returns the first of the `static_blocks`, or an absent view.
   [[nodiscard]] BlockView static_block(std::string_view type) const;
-  /// Returns the first element of `blocks(type)`, or an absent view. It throws as `blocks` does.
+  /// Returns the only element of `blocks(type)`, or an absent view.
   ///
   ///     web.block("lifecycle").get("prevent_destroy").value_or(false);
+  ///
+  /// @throws Error as `blocks` does, and if there are several such blocks.
   [[nodiscard]] BlockView block(std::string_view type) const;
 
   /// Returns the body's comments in order. A comment that is not a string is returned as JSON.
@@ -202,6 +204,10 @@ class BlockView : public detail::bases::BlockViewBase {
     });
   }
 
+  /// Views a `locals` block under the address of `value`, its only argument.
+  BlockView(const BlockView& locals, detail::ArgumentRef value) : BlockView(locals) {
+    name_ = value.name();
+  }
   /// Views an object, or a list of objects, as a block whose arguments are the members.
   BlockView(detail::ValueRef value, std::string_view name, const BlockView& parent);
 
@@ -234,7 +240,7 @@ class BlockView : public detail::bases::BlockViewBase {
   detail::Items items_{};
   /// Null if the view is absent.
   const grammar::BlockType* row_ = nullptr;
-  /// The type of a value that is viewed as a block.
+  /// The type of a value that is viewed as a block, or the name of a local value.
   std::string_view name_{};
   detail::TapeShare owner_{};
 };

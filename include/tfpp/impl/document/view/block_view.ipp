@@ -42,7 +42,9 @@ TFPP_INLINE std::string_view BlockView::label(std::size_t index) const noexcept 
 }
 
 TFPP_INLINE std::string BlockView::address() const {
-  return node() ? detail::BlockAddress::of(node(), items_).text() : std::string(type());
+  if (!node()) return std::string(type());
+  using detail::BlockAddress;
+  return (name_.empty() ? BlockAddress::of(node(), items_) : BlockAddress::of_local(name_)).text();
 }
 
 TFPP_INLINE std::source_location BlockView::where() const noexcept {
@@ -105,8 +107,13 @@ TFPP_INLINE std::vector<BlockView> BlockView::blocks() const {
 }
 
 TFPP_INLINE BlockView BlockView::block(std::string_view type) const {
-  require_readable(type, /*reads_blocks=*/true);
-  return static_block(type);
+  const std::vector<BlockView> found = blocks(type);
+  if (found.size() > 1) {
+    ValueReader({}, {node(), type})
+        .fail({"there are ", std::to_string(found.size()), " such blocks; loop over blocks(\"",
+               type, "\"), or take one by its index"});
+  }
+  return found.empty() ? BlockView() : found.front();
 }
 
 TFPP_INLINE BlockView BlockView::static_block(std::string_view type) const {
