@@ -182,7 +182,9 @@ def project_program(name: str, project: str, inputs: list[str], commands: list[s
     main_of = {source: mains.get(str(Path(source).relative_to(project))) for source in sources}
     library = [source for source in sources if not main_of[source]]
     return Program(name, [*inputs, name], {main: [source, *library] for source, main in main_of.items() if main},
-                   runs(*commands, configure(project)), flags=[f'-DPROJECT_DIRECTORY="{project}"'])
+                   runs(*commands, configure(project)),
+                   # In a real build, tfpp_add_test supplies the `main` of the tests.
+                   flags=[f'-DPROJECT_DIRECTORY="{project}"', "-DBOOST_TEST_MODULE=tests"])
 
 
 def freeze_new_project(build: Build) -> Program:

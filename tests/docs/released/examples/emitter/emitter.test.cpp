@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: BSL-1.0
-#define BOOST_TEST_MODULE emitter
 #include "emitter.hpp"
 
 #include <tfpp/testing.hpp>

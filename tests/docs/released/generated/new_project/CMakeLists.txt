@@ -1,25 +1,21 @@
 cmake_minimum_required(VERSION 4.4)
 project(infra LANGUAGES CXX)
 
-find_package(tfpp 0.12 CONFIG)
+find_package(tfpp 0.13 CONFIG)
 if(NOT TARGET tfpp::compiled AND tfpp_DIR)
   message(FATAL_ERROR [[
 tfpp is installed, but cannot be used for the reason above.
-This project needs all of tfpp, and Boost 1.81 or newer with Boost.JSON. On Debian 12:
-    sudo apt-get install libboost1.81-dev libboost-json1.81-dev libboost-test1.81-dev
+This project needs all of tfpp, and Boost 1.81 or newer with Boost.JSON; see tfpp's docs/installing.md.
 If Boost is installed under another prefix, add that to CMAKE_PREFIX_PATH.]])
 elseif(NOT TARGET tfpp::compiled)
   message(FATAL_ERROR [[
-This project needs tfpp 0.12 or later, and CMake found no such version.
-tfpp and this project need g++ 16, CMake 4.4 and some packages. On Debian 12:
-    sudo apt-get install make ninja-build libboost1.81-dev libboost-json1.81-dev
-    sudo apt-get install libboost-test1.81-dev libcli11-dev libre2-dev libyaml-dev
-    sudo apt-get install libssl-dev zlib1g-dev libutf8proc-dev
-Then run these commands in a copy of tfpp's source:
+This project needs tfpp 0.13 or later, and CMake found no such version.
+tfpp and this project need g++ 16, CMake 4.4 and some libraries. tfpp's docs/installing.md says how to get
+them. Then run these commands in a copy of tfpp's source:
     cmake -S . -B build -G Ninja -DCMAKE_BUILD_TYPE=Release
     cmake --build build
     sudo cmake --install build
-The build uses all cores, and needs up to 3 GB of memory for each job. To limit the jobs, run:
+The build uses all cores, and needs up to 2.5 GB of memory for each job. To limit the jobs, run:
     cmake --build build --parallel 2
 If tfpp is installed under another prefix than /usr/local or /usr, configure this project with:
     cmake -S . -B build -G Ninja -DCMAKE_PREFIX_PATH=/path/to/prefix]])
@@ -35,7 +31,6 @@ set(CMAKE_POSITION_INDEPENDENT_CODE OFF)
 # All programs link this library. Add the .cpp file of each new component here.
 add_library(configuration STATIC configuration.cpp)
 target_link_libraries(configuration PUBLIC tfpp::compiled)
-target_compile_options(configuration PUBLIC $<$<CXX_COMPILER_ID:MSVC>:/utf-8>)
 # CMake drops a definition that has a number sign, so that is written as an escape.
 string(REPLACE "#" "\\043" project_directory "${PROJECT_SOURCE_DIR}")
 target_compile_definitions(configuration PUBLIC "PROJECT_DIRECTORY=\"${project_directory}\"")
@@ -44,7 +39,7 @@ if(TARGET tfpp::functions)
   target_link_libraries(configuration PUBLIC tfpp::functions)
 endif()
 
-# The programs reuse this precompiled header, so they need the library's flags. Give any compile
+# The generator reuses this precompiled header, so it needs the library's flags. Give any compile
 # option to the library, as PUBLIC.
 target_precompile_headers(configuration PRIVATE <tfpp/all.hpp>)
 target_link_libraries(configuration PUBLIC Threads::Threads)
@@ -52,18 +47,10 @@ target_link_libraries(configuration PUBLIC Threads::Threads)
 # Downloads the registry and Git modules of the generated files, for checks and tests.
 tfpp_install_modules(install_modules DIRECTORY .)
 
-add_executable(generate main.cpp)
+tfpp_add_generator(generate TOOLS main.cpp)
 target_link_libraries(generate PRIVATE configuration)
 target_precompile_headers(generate REUSE_FROM configuration)
 
-find_package(Boost CONFIG COMPONENTS unit_test_framework)
-if(NOT TARGET Boost::unit_test_framework)
-  message(FATAL_ERROR "The tests need Boost.Test, in the version of the other Boost libraries. On Debian:
-    sudo apt-get install libboost-test${Boost_VERSION_MAJOR}.${Boost_VERSION_MINOR}-dev
-If it is installed under another prefix, add that to CMAKE_PREFIX_PATH.")
-endif()
-add_executable(tests configuration.test.cpp)
-target_link_libraries(tests PRIVATE configuration Boost::unit_test_framework)
-target_precompile_headers(tests REUSE_FROM configuration)
-enable_testing()
-add_test(NAME tests COMMAND tests)
+# Add further files of tests here. They need no `main`.
+tfpp_add_test(tests TOOLS configuration.test.cpp)
+target_link_libraries(tests PRIVATE configuration)

@@ -2,7 +2,7 @@
 
 Settings settings() { return {{"api", 8080}, {"web", 8000}}; }
 
-// Lint finds mistakes that Terraform accepts, such as "${var.env}" in a C++ string.
+// Lint finds mistakes that Terraform accepts, such as a variable that nothing uses.
 tfpp::CheckOptions check_options() {
   return {.lint = true,
           .disabled = {"unused-data", "unused-local", "unused-variable"},

@@ -1,7 +1,5 @@
 #include "configuration.hpp"
 
-// This defines main, so leave it out of any further file of tests.
-#define BOOST_TEST_MODULE infra
 #include <boost/test/unit_test.hpp>
 
 using namespace tfpp::testing;

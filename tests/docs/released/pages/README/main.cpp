@@ -1,2 +1,3 @@
+// main.cpp
 #include "stack.hpp"
 int main() { stack().save("main.tf.json"); }

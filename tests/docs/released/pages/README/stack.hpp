@@ -1,10 +1,6 @@
+// stack.hpp
 #include <tfpp/tfpp.hpp>
-
 inline tfpp::Document stack() {
-  using namespace tfpp;
-  const auto aws = Provider("aws").set("region", "eu-west-1");
-  const auto vpc = Module("vpc").source("terraform-aws-modules/vpc/aws").set("cidr", "10.0.0.0/16");
-  const auto web = Resource("aws_security_group", "web").comment("Shared by the web servers.")
-                       .set("vpc_id", vpc.attr("vpc_id"));
-  return Document().add(aws, vpc, web);
+  const auto jobs = tfpp::Resource("aws_sqs_queue", "jobs").set("name", "jobs");
+  return tfpp::Document().add(jobs);
 }

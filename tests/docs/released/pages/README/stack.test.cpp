@@ -1,6 +1,7 @@
 #define BOOST_TEST_MODULE stack
+// stack.test.cpp
 #include <boost/test/unit_test.hpp>
-#include <tfpp/testing.hpp>
+#include <tfpp/predicates.hpp>
 #include "stack.hpp"
 using namespace tfpp::testing;
 

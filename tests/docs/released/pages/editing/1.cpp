@@ -31,7 +31,7 @@ std::cout << to_hcl(Document().add(settings, db));
 auto group = Resource("aws_security_group", "web").block("ingress", {{"from_port", 22}}).block("ingress", {{"from_port", 80}});
 group.set_in("ingress[1].from_port", 443);
 
-const std::vector<BlockView> rules = group.blocks("ingress");
+const std::vector<BlockView> rules = group.static_blocks("ingress");
 for (std::size_t i = rules.size(); i-- != 0;)
   if (rules[i].at("from_port").as_int() == 22) group.set_in("ingress[" + std::to_string(i) + "]", std::nullopt);
 std::cout << to_hcl(Document().add(group));

@@ -1,4 +1,3 @@
-#define BOOST_TEST_MODULE emitter
 #include "emitter.hpp"
 
 #include <tfpp/testing.hpp>

@@ -54,21 +54,17 @@ struct Module
   template <class = void> explicit Module(std::string_view, const module::ModuleBraces<Module>&);
 
   /// Required.
-  Module& name(
-      tf::Argument<names::name, tf::String, tf::required | tf::nullable> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Module name(
-      tf::Argument<names::name, tf::String, tf::required | tf::nullable> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ name(this Self_&& me, tf::Argument<names::name, tf::String, tf::required | tf::nullable> value) {
+    tf::store(me, value);
+    return me;
   }
 
   /// Default: []
-  Module& zones(tf::Argument<names::zones, tf::List<tf::String>> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Module zones(tf::Argument<names::zones, tf::List<tf::String>> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ zones(this Self_&& me, tf::Argument<names::zones, tf::List<tf::String>> value) {
+    tf::store(me, value);
+    return me;
   }
 };
 

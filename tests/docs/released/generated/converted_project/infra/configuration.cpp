@@ -6,7 +6,7 @@ const tfpp::Schemas& schemas() {
   return *loaded;
 }
 
-// Lint finds mistakes that Terraform accepts, such as "${var.env}" in a C++ string.
+// Lint finds mistakes that Terraform accepts, such as a variable that nothing uses.
 tfpp::CheckOptions check_options() {
   return {.schemas = &schemas(), .lint = true, .errors = {"undeclared-move-target"}};
 }

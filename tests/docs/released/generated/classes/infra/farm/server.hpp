@@ -46,11 +46,10 @@ struct Disk : tf::TypedBody<Disk<Lazy>> {
   explicit Disk(tf::Blank) {}
 
   /// Required.
-  Disk& size(tf::Argument<names::size, tf::Number, tf::required> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Disk size(tf::Argument<names::size, tf::Number, tf::required> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ size(this Self_&& me, tf::Argument<names::size, tf::Number, tf::required> value) {
+    tf::store(me, value);
+    return me;
   }
 };
 
@@ -112,45 +111,39 @@ struct Server
   template <class = void> explicit Server(std::string_view, const server::ServerBraces<Server>&);
 
   /// Adds blocks.
-  template <class = void>
-  Server& disk(tf::Blocks<names::disk, Disk, tf::overloaded> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
+  template <class Self_, class Given_ = tf::Blocks<names::disk, Disk, tf::overloaded>>
+  Self_ disk(this Self_&& me, Given_&& given,
+      tf::Location where = tf::Location::current()) {
+    tf::Blocks<names::disk, Disk, tf::overloaded> value(::std::forward<Given_>(given), where);
+    tf::store(me, value);
+    return me;
   }
-  Server& disk(const server::DiskBraces<Disk>& given,
-      tf::Location where = tf::Location::current()) & TFPP_LIFETIMEBOUND {
+  template <class Self_>
+  Self_ disk(this Self_&& me, const server::DiskBraces<Disk>& given,
+      tf::Location where = tf::Location::current()) {
     tf::Blocks<names::disk, Disk, tf::overloaded> value(Disk(given.tfpp_required(where)), where);
-    return tf::store(*this, value);
-  }
-  template <class = void>
-  [[nodiscard]] Server disk(tf::Blocks<names::disk, Disk, tf::overloaded> value) && {
-    return ::std::move(tf::store(*this, value));
-  }
-  [[nodiscard]] Server disk(const server::DiskBraces<Disk>& given,
-      tf::Location where = tf::Location::current()) && {
-    tf::Blocks<names::disk, Disk, tf::overloaded> value(Disk(given.tfpp_required(where)), where);
-    return ::std::move(tf::store(*this, value));
+    tf::store(me, value);
+    return me;
   }
   TFPP_REMEDY("write disk({.size = ...}) with exactly these arguments, or pass [](auto& it) { it.name(x); }")
   void disk(...) const volatile TFPP_REFUSED;
   using Base::disk;
 
   /// Required.
-  Server& image(tf::Argument<names::image, tf::String, tf::required> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Server image(tf::Argument<names::image, tf::String, tf::required> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ image(this Self_&& me, tf::Argument<names::image, tf::String, tf::required> value) {
+    tf::store(me, value);
+    return me;
   }
   using Base::image;
 
-  Server& ip(tf::ReadOnly<names::ip>) const;
+  void ip(tf::ReadOnly<names::ip>) const;
   using Base::ip;
 
-  Server& tags(tf::Argument<names::tags, tf::Map<tf::String>> value) & TFPP_LIFETIMEBOUND {
-    return tf::store(*this, value);
-  }
-  [[nodiscard]] Server tags(tf::Argument<names::tags, tf::Map<tf::String>> value) && {
-    return ::std::move(tf::store(*this, value));
+  template <class Self_>
+  Self_ tags(this Self_&& me, tf::Argument<names::tags, tf::Map<tf::String>> value) {
+    tf::store(me, value);
+    return me;
   }
   using Base::tags;
 };

@@ -13,7 +13,8 @@ Document banner_tf() {
       "%{ for name, port in local.ports }    ${name} listens on ${port}\n"
       "%{ endfor }"))
     .set("triggers_replace", fn::merge(
-      comment_next_to("A new port changes the text.", local("ports")), Object{{"env", var("env")}})));
+      comment_next_to("A new port changes the text.", local("ports")),
+      Object{{"env", var("env")}})));
 
   return doc;
 }
