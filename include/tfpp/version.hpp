@@ -5,7 +5,7 @@
 
 // The only definition of the library version. The build system parses these three lines.
 #define TFPP_VERSION_MAJOR 0
-#define TFPP_VERSION_MINOR 13
+#define TFPP_VERSION_MINOR 14
 #define TFPP_VERSION_PATCH 0
 
 #define TFPP_QUOTE(x) #x
