@@ -109,6 +109,85 @@ BOOST_AUTO_TEST_CASE(text_of_other_languages_is_written) {
     BOOST_TEST(is_written(with_input(text)), text);
 }
 
+BOOST_AUTO_TEST_CASE(a_string_that_is_a_declared_reference_throws) {
+  for (const char* text :
+       {"t_r.logs.id", "t_r.logs[0].id", "t_r.logs[0]", "module.net.vpc_id", "var.env",
+        "var.env.name", "data.t_d.base.id", "t_r.logs.settings.with_a_very_long_name"}) {
+    BOOST_TEST_INFO_SCOPE(text);
+    for (const Value& value :
+         {Value(text), Value(List{text}), Value(Object{{"k", text}}),
+          Value(fn::jsonencode({{"k", text}})), Value(cond(var("env"), text, "b"))}) {
+      BOOST_TEST(says(problem(with_input(value)), {text, "never evaluates"}));
+      const Document meant = with_input(as_is(value));
+      BOOST_TEST(is_written(*load(to_json(meant))));
+      BOOST_TEST(is_written(*load(to_hcl(meant), {.name = "main.tf"})));
+    }
+    BOOST_TEST(!is_written(with_input(text)));
+    BOOST_TEST(!is_written(with_block(Resource("t_r", "a").block("disk", {{"name", text}}))));
+    BOOST_TEST(says(to_cpp(with_input(as_is(text))), {"as_is("}));
+    BOOST_TEST(
+        !check(with_input(as_is(text)), {.lint = true}).text().contains("reference-in-text"));
+  }
+  BOOST_TEST(!is_written(
+      Document().add(Resource("auth0_client", "a"), Output("o").value("auth0_client.a.id"))));
+  BOOST_TEST(
+      rejects([] { return render_template(with_input(var("env")), {{"env", "t_r.logs.id"}}); },
+              {"as_is("}));
+  Document scoped;
+  Scope(scoped, "db").add(Resource("t_r", "logs"), Output("o").value("t_r.logs.id"));
+  BOOST_TEST(!is_written(scoped));
+}
+
+BOOST_AUTO_TEST_CASE(the_key_of_an_instance_counts_only_in_a_repeated_block) {
+  const Resource each = Resource("t_r", "a").for_each(var("env"));
+  BOOST_TEST(says(problem(with_block(Resource(each).set("name", "each.key"))), {"each::key"}));
+  BOOST_TEST(!is_written(with_block(Resource(each).set("name", "each.value.name"))));
+  BOOST_TEST(!is_written(with_block(Resource("t_r", "a").count(2).set("name", "count.index"))));
+  BOOST_TEST(is_written(with_block(Resource(each).set("name", "each.txt"))));
+  BOOST_TEST(is_written(with_input("each.key")));
+}
+
+BOOST_AUTO_TEST_CASE(names_of_files_hosts_and_settings_are_written) {
+  for (const char* text : {"t_r.logs", "module.net", "data.t_d.base", "t_r.other.id",
+                           "t_r.logs.id/a", "local.example.com", "data.json", "app_v1.tar.gz",
+                           "path.module", "var.environment.name", "see t_r.logs.id"})
+    BOOST_TEST(is_written(with_input(text)), text);
+  BOOST_TEST(is_written(with_input({{"var.env.name", 1}})));
+  BOOST_TEST(is_written(with_input(fn::jsonencode({{"t_r.logs.id", 1}}))));
+  BOOST_TEST(is_written(with_input(fn::jsonencode(List{as_is(slip), "app_v1.tar.gz"}))));
+  BOOST_TEST(
+      is_written(with_input(1).add(Terraform().backend("s3", {{"key", "module.net.tfstate"}}))));
+  BOOST_TEST(is_written(with_block(
+      Resource("t_r", "a")
+          .dynamic(Dynamic("tls").for_each(var("env")).content({{"file", "tls.key"}})))));
+}
+
+BOOST_AUTO_TEST_CASE(an_edit_does_not_blame_the_text_of_a_loaded_file) {
+  const Document meant = with_block(
+      Resource("t_r", "a")
+          .set("tags", as_is({{"a", "t_r.logs.id"}}))
+          .block("disk", {{"id", as_is("module.net.id")}, {"time", as_is("${uuid()}")}}));
+  for (Document doc : {*load(to_json(meant)), *load(to_hcl(meant), {.name = "main.tf"})}) {
+    doc.edit<Resource>("t_r.a", [](Resource& block) {
+      block.merge("tags", {{"b", 1}}).set_in("tags.c", 1).set("copy", block.get("tags"));
+      block.edit_blocks("disk", [](Body& disk) { disk.set("size", 1); });
+    });
+    BOOST_TEST(is_written(doc));
+    BOOST_TEST(is_written(render_template(doc, {{"env", "dev"}})));
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_call_for_the_time_or_a_uuid_throws) {
+  BOOST_TEST(says(problem(with_input("${uuid()}")), {"fn::uuid()"}));
+  BOOST_TEST(says(problem(with_input("${plantimestamp()}")), {"fn::plantimestamp()"}));
+  BOOST_TEST(says(problem(with_input("${md5(uuid())}")), {R"x(expr("md5(uuid())"))x"}));
+  BOOST_TEST(!is_written(with_input((std::ostringstream() << "built-" << fn::timestamp()).str())));
+  BOOST_TEST(!is_written(with_input(tmpl("{}-${{timestamp()}}", var("env")))));
+  for (const char* text : {"uuid()", "{uuid()}", "${uuid(4)}", "${my_uuid()}", "${crypto.uuid()}",
+                           "${id + uuid()}", "${HOME} default current_timestamp()", "${timestamp}"})
+    BOOST_TEST(is_written(with_input(text)), text);
+}
+
 BOOST_AUTO_TEST_CASE(a_reference_is_found_wherever_the_text_went) {
   const std::vector<Value> values{List{1, List{slip}},
                                   Object{{"k", slip}},

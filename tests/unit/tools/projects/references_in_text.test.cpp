@@ -85,6 +85,10 @@ BOOST_AUTO_TEST_CASE(a_project_throws_for_what_terraform_would_resolve) {
   BOOST_TEST(!is_refused("${aws_vpc.main.id}"));
   BOOST_TEST(is_refused("${other_vpc.main.id}", "resource other_vpc main {}"));
   BOOST_TEST(!is_refused("${each.key}"));
+  BOOST_TEST(!is_refused("var.db_password"));
+  BOOST_TEST(is_refused("var.db_password", "variable db_password {}"));
+  BOOST_TEST(!is_refused("other_vpc.main.id"));
+  BOOST_TEST(is_refused("other_vpc.main.id", "resource other_vpc main {}"));
 }
 
 BOOST_AUTO_TEST_CASE(data_for_a_template_is_never_checked) {

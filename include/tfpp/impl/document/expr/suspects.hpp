@@ -2,10 +2,10 @@
 #pragma once
 
 #include <tfpp/impl/base/compiler.hpp>
+#include <tfpp/impl/base/text/bytes16.hpp>
 
 #include <cstddef>
 #include <cstdint>
-#include <cstring>
 #include <string_view>
 
 /// A string or expression is *suspect* if the program may have made a mistake in it that only the
@@ -26,23 +26,69 @@ struct Suspect {
   static constexpr Suspects iterator = 0xC780;
   /// It comes from a format of `tmpl` that has `${}`. That needs no confirmation.
   static constexpr Suspects dollar = 0xC720;
-  static constexpr Suspects any = text | iterator | dollar;
+  /// It may have a string that is nothing but a reference, such as `"aws_vpc.main.id"`.
+  static constexpr Suspects address = 0xC710;
+  static constexpr Suspects any = text | iterator | dollar | address;
 };
 
-/// Returns whether `text` may be the address of a variable or a local value.
-TFPP_ALWAYS_INLINE inline bool starts_like_address(std::string_view text) noexcept {
-  // This runs for every string, and g++ does not inline `starts_with` there.
-  return (text.size() > 4 && std::memcmp(text.data(), "var.", 4) == 0) ||
-         (text.size() > 6 && std::memcmp(text.data(), "local.", 6) == 0);
+inline constexpr std::size_t longest_whole_reference = 256;
+
+/// Returns false for most strings without a dot, or too long for a reference. This runs for every
+/// string.
+TFPP_ALWAYS_INLINE inline bool may_have_dot(std::string_view string) noexcept {
+#ifdef TFPP_HAS_VECTORS
+  using namespace text;
+  const char* const start = string.data();
+  const std::size_t size = string.size();
+  if (size > 32) return size <= longest_whole_reference;
+  if (size >= 16)
+    return mask16(equal16(load16(start), '.') | equal16(load16(start + size - 16), '.')) != 0;
+  if (size >= 8) return mask16(equal16(load_halves16(start, start + size - 8), '.')) != 0;
+  return size > 4 && mask16(equal16(load_quarters16(start, start + size - 4), '.')) != 0;
+#else
+  return string.contains('.');
+#endif
 }
 
-/// Returns `Suspect::text` if `text` `starts_like_address`, or if a `${` or `%{` in it is followed
-/// by a dot within its braces.
+/// Returns whether `text` starts as a reference does. The type of a resource has an underscore,
+/// which rules out most names of hosts and files.
+TFPP_NOINLINE inline bool has_start_of_reference(std::string_view text) noexcept {
+  std::size_t end = 0;
+  bool is_type = false;
+  for (; end != text.size() && text[end] != '.'; ++end) {
+    if (text[end] == '_') {
+      is_type = true;
+    } else if (text[end] < '0' && (!is_type || text[end] != '-')) {
+      return false;
+    }
+  }
+  if (end == text.size()) return false;
+  const std::string_view word(text.data(), end);
+  if (word == "var" || word == "local" || word == "each" || word == "count") return true;
+  return (is_type || word == "module" || word == "data" || word == "ephemeral" ||
+          word == "resource") &&
+         text.find_first_of(".[", end + 1) != std::string_view::npos;
+}
+
+/// Returns false if `text` is certainly not a reference.
+TFPP_ALWAYS_INLINE inline bool starts_like_address(std::string_view text) noexcept {
+  return may_have_dot(text) && has_start_of_reference(text);
+}
+
+/// Returns whether `text` may call `timestamp`, `plantimestamp` or `uuid`.
+inline bool has_changing_call(std::string_view text) noexcept {
+  return text.contains("timestamp()") || text.contains("uuid()");
+}
+
+/// Returns `Suspect::text` if a `${` or `%{` in `text` is followed by a dot within its braces, or
+/// if it has braces and a changing call. Otherwise returns `Suspect::address` if it
+/// `starts_like_address`.
 inline Suspects suspects_in(std::string_view text) noexcept {
-  if (starts_like_address(text)) return Suspect::text;
   constexpr std::size_t none = std::string_view::npos;
+  const std::size_t first = text.find('{', 1);
+  if (first == none) return starts_like_address(text) ? Suspect::address : Suspects{0};
   std::size_t dot = 0;
-  for (std::size_t at = text.find('{', 1), next = 0; at != none; at = next) {
+  for (std::size_t at = first, next = 0; at != none; at = next) {
     if (dot < at) dot = text.find('.', at);
     if (dot == none) break;
     next = text.find('{', at + 1);
@@ -51,7 +97,7 @@ inline Suspects suspects_in(std::string_view text) noexcept {
     if ((text[at - 1] == '$' || text[at - 1] == '%') && text.substr(0, end).find('}', at) == none)
       return Suspect::text;
   }
-  return 0;
+  return has_changing_call(text) ? Suspect::text : Suspects{0};
 }
 
 /// Returns whether the `format` of `tmpl` has a `$` before a placeholder, except in a currency such

@@ -41,24 +41,32 @@ class SuspectSearch {
   /// Returns whether Terraform would resolve a reference in `value`, or it looks as if it should.
   bool is_terraform(const LeadingNames& start, ValueRef value) {
     const std::string_view word = start.names[0];
-    if (iterators_.binds(value, word)) return has_built_in_attribute("each", start.names[1]);
-    if (root_kind(word) == AddressKind::self_) return has_self_;
     const bool is_unrepeated = is_repetition(root_kind(word)) &&
                                !block_.items().argument(word == "each" ? "for_each" : word);
+    // The `for_each` of a block declares `each.key`.
+    if (start.is_bare)
+      return is_repetition(root_kind(word)) ? !is_unrepeated && is_built_in(start) : rule_(start);
+    if (iterators_.binds(value, word)) return has_built_in_attribute("each", start.names[1]);
+    if (root_kind(word) == AddressKind::self_) return has_self_;
     return !(is_unrepeated && rule_.sees_whole_module()) && rule_(start);
   }
 
-  void search(ArgumentRef argument, ValueRef value) {
-    for (const ValueRef part : value.parts()) search(argument, part);
+  void search(ArgumentRef argument, ValueRef value, bool is_key = false) {
+    // The keys and values of an object alternate.
+    std::size_t count = 0;
+    for (const ValueRef part : value.parts())
+      search(argument, part, value.is_object() && count++ % 2 == 0);
     if (!value.is_text() && !value.is_expression()) return;
     if (value.is_suspected_of(Suspect::iterator)) check_iterators(value);
     if (value.is_suspected_of(Suspect::dollar)) report("stray-dollar", value, advice_on_dollar);
-    if (!value.is_suspected_of(Suspect::text)) return;
-    if (argument.reading() == grammar::Reading::all_or_relative_traversals)
+    if (!has_suspect_text(value)) return;
+    if (argument.reading() == grammar::Reading::all_or_relative_traversals &&
+        value.is_suspected_of(Suspect::text))
       return check_ignored(value);
     if (!takes_data(argument.reading())) return;
     const auto is_meant = [&](const LeadingNames& start) { return is_terraform(start, value); };
-    if (const std::string native = expression_in_text_of(value, is_meant); !native.empty())
+    const SoughtText sought{value.suspects(), is_key || !is_live(argument.reading())};
+    if (const std::string native = expression_in_text_of(value, is_meant, sought); !native.empty())
       report("reference-in-text", value, advice_on_reference(native));
   }
 
@@ -200,12 +208,17 @@ TFPP_INLINE std::source_location line_around(ItemRef item, NodeRef node) noexcep
   fail_mistake(mistake);
 }
 
-inline void reject_references(std::string_view call, ValueRef values, const ReferenceRule& rule) {
-  for (const ValueRef part : values.parts()) reject_references(call, part, rule);
+/// @param may_be_name see `SoughtText`
+inline void reject_references(std::string_view call, ValueRef values, const ReferenceRule& rule,
+                              bool may_be_name) {
+  std::size_t count = 0;
+  for (const ValueRef part : values.parts())
+    reject_references(call, part, rule, may_be_name || (values.is_object() && count++ % 2 == 0));
   if (!values.is_text() && !values.is_expression()) return;
   if (values.is_suspected_of(Suspect::dollar)) fail({call, ": ", advice_on_dollar});
-  if (!values.is_suspected_of(Suspect::text)) return;
-  if (const std::string native = expression_in_text_of(values, rule); !native.empty())
+  if (!has_suspect_text(values)) return;
+  const SoughtText sought{values.suspects(), may_be_name};
+  if (const std::string native = expression_in_text_of(values, rule, sought); !native.empty())
     fail({call, ": ", advice_on_reference(native)});
 }
 
@@ -215,7 +228,7 @@ TFPP_INLINE void check_values_of(const Document& file, ModuleDocuments module,
   for (const ArgumentRef value : header_of(file).items().arguments()) {
     const std::string call =
         joined({"the value of ", value.name(), " (", to_text(value.where()), ")"});
-    reject_references(call, value.value(), rule);
+    reject_references(call, value.value(), rule, /*may_be_name=*/true);
     if (const ValueRef part = doubtful_yaml_in(value.value())) fail({call, ": ", yaml_doubt(part)});
   }
 }
@@ -267,7 +280,7 @@ TFPP_INLINE void reject_suspects(const Document& document) {
 TFPP_INLINE void reject_references_in_text(std::string_view call, ValueRef values,
                                            const Document& model) {
   const Document* const module[] = {&model};
-  reject_references(call, values, ReferenceRule(module));
+  reject_references(call, values, ReferenceRule(module), /*may_be_name=*/false);
 }
 
 }  // namespace tfpp::detail

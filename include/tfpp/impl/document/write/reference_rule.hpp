@@ -49,7 +49,7 @@ class ReferenceRule {
   }
 
   bool operator()(const LeadingNames& start) const {
-    if (is_built_in(start)) return true;
+    if (is_built_in(start)) return !start.is_bare;
     for (const Document* const file : files_)
       if (declares(*file, start)) return true;
     if (others_ == nullptr)

@@ -74,8 +74,8 @@ inline bool has_shape_of_reference(const LeadingNames& start,
   return type.contains('_') && is_provider(type.substr(0, type.find('_')));
 }
 
-/// Returns whether `native` is an expression that reads a file or has references, which are all
-/// Terraform's.
+/// Returns whether `native` is an expression that reads a file, asks for the time or a UUID, or has
+/// references. All its references must be Terraform's.
 inline bool refers_to_terraform(std::string_view native, IsTerraform is_terraform) {
   const ParsedSyntax parsed = parse_expression(native);
   if (!parsed.ok()) return false;
@@ -85,7 +85,9 @@ inline bool refers_to_terraform(std::string_view native, IsTerraform is_terrafor
   for_each_node(parsed.tree(), [&](const SyntaxNode& node) {
     if (node.kind() == SyntaxKind::name) (loop_variables += node.text()) += ' ';
     if (node.kind() == SyntaxKind::call &&
-        grammar::has_word("file filebase64 templatefile", node.text()))
+        grammar::has_word(
+            node.empty() ? "timestamp plantimestamp uuid" : "file filebase64 templatefile",
+            node.text()))
       has_own = true;
     if (node.kind() != SyntaxKind::reference || grammar::has_word(loop_variables, node.text()))
       return;
@@ -95,18 +97,28 @@ inline bool refers_to_terraform(std::string_view native, IsTerraform is_terrafor
   return has_own && !has_foreign;
 }
 
+/// Returns whether the whole of `text` is a reference to a value, and `is_declared` accepts it.
+/// The address of an object without an attribute or an index may well be meant as text.
+inline bool is_whole_reference(std::string_view text,
+                               FunctionRef<bool(const SyntaxNode&)> is_declared) {
+  if (text.size() > longest_whole_reference || !text.contains('.') ||
+      text.find_first_of(" \t\n/:${") != std::string_view::npos)
+    return false;
+  const ParsedSyntax parsed = parse_expression(text);
+  if (!parsed.ok() || parsed.tree().root().kind() != SyntaxKind::reference) return false;
+  const LeadingNames start(parsed.tree().root());
+  const bool is_object = start.root == nullptr || start.root->kind == AddressKind::module ||
+                         is_resource_mode(start.root->kind);
+  return (!is_object || start.steps > address_size(start.root)) &&
+         is_declared(parsed.tree().root());
+}
+
 /// Returns the first interpolated expression in the literal `text` that refers to Terraform's
 /// objects, or an empty string.
-inline std::string expression_in_literal(std::string_view text, IsTerraform is_terraform) {
-  if (starts_like_address(text) && text::is_identifier(text.substr(text.find('.') + 1))) {
-    const ParsedSyntax parsed = parse_expression(text);
-    LeadingNames start(parsed.tree().root());
-    start.is_bare = true;
-    return std::string(is_terraform(start) ? text : "");
-  }
+inline std::string interpolation_in_literal(std::string_view text, IsTerraform is_terraform) {
   std::string found;
   find_interpolation(text, [&](std::string_view inner) {
-    if (!inner.contains('.')) return false;
+    if (!inner.contains('.') && !has_changing_call(inner)) return false;
     inner = inner.substr(0, inner.find_last_not_of(' ') + 1).substr(inner.find_first_not_of(' '));
     // Text that is serialized JSON has backslashes before the quotes of an expression.
     for (const char c : inner) {
@@ -124,24 +136,65 @@ inline ParsedSyntax syntax_of(ValueRef expression) {
                                   : parse_expression(expression.text());
 }
 
+/// What to look for in literal text.
+struct SoughtText {
+  Suspects suspects = Suspect::any;
+  /// Whether the text is a key, or stands where Terraform evaluates nothing. There, a name such as
+  /// `local.retention.ms` or `module.vpc.tfstate` is usual, so only one like `var.env` counts.
+  bool may_be_name = false;
+};
+
+/// Returns the expression that the literal `text` is or interpolates, or an empty string.
+inline std::string expression_in_literal(std::string_view text, IsTerraform is_terraform,
+                                         SoughtText sought) {
+  const auto is_meant = [&](const SyntaxNode& reference) {
+    LeadingNames start(reference);
+    start.is_bare = true;
+    const bool is_own = start.steps == 2 && start.root != nullptr && start.root->block != nullptr;
+    return (is_own || !sought.may_be_name) && is_terraform(start);
+  };
+  const auto seeks = [&](Suspects kind) { return (sought.suspects & kind) == kind; };
+  if (seeks(Suspect::address) && starts_like_address(text) && is_whole_reference(text, is_meant))
+    return std::string(text);
+  return seeks(Suspect::text) ? interpolation_in_literal(text, is_terraform) : std::string();
+}
+
 /// Like `expression_in_literal`, for a string, or for all literal text in an expression.
-inline std::string expression_in_text_of(ValueRef value, IsTerraform is_terraform) {
+inline std::string expression_in_text_of(ValueRef value, IsTerraform is_terraform,
+                                         SoughtText sought = {}) {
   if (value.is_text())
-    return value.is_verbatim() ? std::string() : expression_in_literal(value.text(), is_terraform);
+    return value.is_verbatim() ? std::string()
+                               : expression_in_literal(value.text(), is_terraform, sought);
+  const ParsedSyntax parsed = syntax_of(value);
+  if (!parsed.ok()) return {};
   std::string found;
-  if (const ParsedSyntax parsed = syntax_of(value); parsed.ok()) {
-    for_each_node(parsed.tree(), [&](const SyntaxNode& node) {
-      if (found.empty() && node.kind() == SyntaxKind::text)
-        found = expression_in_literal(node.text(), is_terraform);
-    });
-  }
+  const auto examine = [&](const SyntaxNode& node, bool is_key) {
+    if (found.empty() && node.kind() == SyntaxKind::text)
+      found = expression_in_literal(node.text(), is_terraform,
+                                    {sought.suspects, sought.may_be_name || is_key});
+  };
+  examine(parsed.tree().root(), false);
+  for_each_node(parsed.tree(), [&](const SyntaxNode& node) {
+    // The keys and values of an object alternate.
+    std::size_t count = 0;
+    for (const SyntaxNode part : node)
+      examine(part, node.kind() == SyntaxKind::object && count++ % 2 == 0);
+  });
   return found;
+}
+
+/// Returns whether a string or an expression is suspected of a reference in its literal text.
+inline bool has_suspect_text(ValueRef value) noexcept {
+  return (value.is_text() || value.is_expression()) &&
+         (value.is_suspected_of(Suspect::text) || value.is_suspected_of(Suspect::address));
 }
 
 /// Returns the C++ code that builds the Terraform expression `native`.
 inline std::string code_for(std::string_view native) {
+  if (grammar::has_word("timestamp() plantimestamp() uuid()", native))
+    return joined({"fn::", native});
   const std::string_view word = native.substr(0, native.find('.'));
-  const std::string_view name = native.substr(word.size() + 1);
+  const std::string_view name = word == native ? "" : native.substr(word.size() + 1);
   const AddressRoot* const root = text::is_identifier(name) ? find_address_root(word) : nullptr;
   if (root != nullptr && root->block == nullptr) return joined({word, "::", name});
   if (root != nullptr && root->names == 1) return joined({word, "(\"", name, "\")"});

@@ -54,8 +54,7 @@ inline Diagnostics mistakes_in(const std::vector<ModuleFile>& files,
 
 /// Returns whether `value` has literal text that would be suspect, if it came straight from C++.
 inline bool is_text_as_is(ValueRef value) {
-  if ((!value.is_text() && !value.is_expression()) || value.is_suspected_of(Suspect::text))
-    return false;
+  if ((!value.is_text() && !value.is_expression()) || has_suspect_text(value)) return false;
   if (value.is_text()) return !value.is_verbatim() && suspects_in(value.text()) != 0;
   bool has_text = false;
   if (const ParsedSyntax parsed = syntax_of(value); parsed.ok()) {

@@ -101,10 +101,11 @@ class ScopeMistakes {
     };
     walk_block(block_, [&](const ValuePosition& at) {
       const ValueRef value = node_of(at.value);
-      if ((!value.is_text() && !value.is_expression()) || !value.is_suspected_of(Suspect::text) ||
-          !takes_data(place_of(at.value).reading))
-        return;
-      if (const std::string native = expression_in_text_of(value, was_declared); !native.empty())
+      const grammar::Reading reading = place_of(at.value).reading;
+      if (!has_suspect_text(value) || !takes_data(reading)) return;
+      const SoughtText sought{value.suspects(), at.is_key || !is_live(reading)};
+      if (const std::string native = expression_in_text_of(value, was_declared, sought);
+          !native.empty())
         report("reference-in-text", value, {advice_on_reference(native)});
     });
   }

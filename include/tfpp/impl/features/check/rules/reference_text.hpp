@@ -4,6 +4,7 @@
 #include <tfpp/api/document/expr/references.hpp>
 #include <tfpp/impl/base/text/json_string.hpp>
 #include <tfpp/impl/document/expr/reference_walk.hpp>
+#include <tfpp/impl/document/write/suspect_syntax.hpp>
 #include <tfpp/impl/features/check/rules/rule_check.hpp>
 #include <tfpp/impl/language/grammar/address_words.hpp>
 #include <tfpp/impl/language/grammar/built_ins.hpp>
@@ -69,18 +70,10 @@ class ReferenceTextCheck : public RuleCheck {
 
   /// Warns if the whole string looks like a reference: `"aws_vpc.main.id"`.
   void check_plain(const DocumentPart& part, std::string_view text) {
-    if (text.size() > longest || !text.contains('.') ||
-        text.find_first_of(" \t\n/:${") != std::string_view::npos)
-      return;
-    const ParsedSyntax parsed = parse_expression(text);
-    if (!parsed.ok() || parsed.tree().root().kind() != SyntaxKind::reference) return;
-    const Reference reference = read_address(parsed.tree().root());
-    // The bare address of an object may well be intended as a string.
-    const bool is_value = reference.address.kind == AddressKind::variable ||
-                          reference.address.kind == AddressKind::local;
-    const bool has_more = reference.end < text.size();
-    if ((is_value || has_more) && is_declared(reference.address))
-      report(part, text, use_expression);
+    const auto is_meant = [this](const SyntaxNode& reference) {
+      return is_declared(read_address(reference).address);
+    };
+    if (is_whole_reference(text, is_meant)) report(part, text, use_expression);
   }
 
   /// Warns about an escaped interpolation such as `"web-$${var.env}"`. `text` is already unescaped.
