@@ -138,6 +138,31 @@ BOOST_AUTO_TEST_CASE(removing_the_last_rule_needs_a_choice_in_every_form) {
       group().dynamic(ports()).set_in("dynamic.ingress", std::nullopt).get("ingress").is_list());
 }
 
+BOOST_AUTO_TEST_CASE(an_empty_optional_removes_the_rules_as_erase_does) {
+  const Resource fixed = group().block("ingress", {{"from_port", 22}});
+  for (const Resource& before :
+       {fixed, Resource(group().dynamic(ports())), Resource(Resource(fixed).dynamic(ports()))}) {
+    for (const Document& form : edited(before, [](Resource& r) { r.set("ingress", std::nullopt); }))
+      BOOST_TEST(diff(Document().add(group()), load(to_json(form)).value()).empty());
+  }
+}
+
+BOOST_AUTO_TEST_CASE(an_empty_list_after_a_dynamic_block_throws) {
+  const Edit clear = [](Resource& r) {
+    const Resource before = r;
+    BOOST_TEST(tfpp_test::rejects([&] { r.set("ingress", List{}); },
+                                  {"aws_security_group", "ingress", "erase_blocks("}));
+    BOOST_CHECK_THROW(r.set("ingress", std::vector<int>()), Error);
+    BOOST_CHECK_THROW(r.set_in("ingress", List{}), Error);
+    BOOST_TEST(diff(Document().add(before), Document().add(Resource(r))).empty());
+    r.set("egress", List{}).erase_blocks("ingress").set("ingress", List{});
+  };
+  const Dynamic other = Dynamic("ingress").for_each(var("ports")).content({{"from_port", 1}});
+  for (const Document& form : edited(group().dynamic(other), clear))
+    BOOST_TEST(says(to_hcl(form), {"ingress = []"}));
+  BOOST_TEST(is_written(group().set("ingress", List{}).dynamic(ports())));
+}
+
 BOOST_AUTO_TEST_CASE(a_nested_attribute_needs_the_choice_too) {
   const auto app = [] { return Resource("azurerm_app_service", "a"); };
   const Body empty = Body().block("ip_restriction", no_rules);

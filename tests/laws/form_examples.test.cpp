@@ -53,7 +53,7 @@ BOOST_AUTO_TEST_CASE(removing_one_of_several_blocks_needs_an_index) {
                        .block("ingress", {{"from_port", 80}});
   BOOST_TEST(rejects([&] { return group.set_in("ingress", std::nullopt); },
                      {"ingress[0]", "erase_blocks(\"ingress\")", "List{}"}));
-  BOOST_TEST(group.set("ingress", std::nullopt).blocks("ingress").size() == 2U);
+  BOOST_TEST(group.set("ingress", std::nullopt).blocks("ingress").empty());
 }
 
 BOOST_AUTO_TEST_CASE(erase_throws_for_a_path_to_something) {

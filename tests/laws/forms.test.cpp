@@ -163,7 +163,7 @@ void check_reading(const Place& place, const Form& form) {
   if (place.argument() == nullptr) {
     BOOST_TEST(body.static_blocks(name).size() == place.blocks().size(),
                form.name << ": other blocks");
-    if (place.is_generated()) {
+    if (place.is_generated() || place.blocks().size() > 1) {
       BOOST_CHECK_THROW(static_cast<void>(body.block(name)), Error);
       return;
     }
@@ -367,6 +367,13 @@ std::vector<Edit> edits_at(const Place& place) {
   const auto erase = [&path](auto& body) { body.erase(path.name); };
   std::vector<Edit> edits{{"erase", [&path, erase](Block& b) { in_body(b, path, erase); },
                            [&path](PlainItem& body) { erase_name(body, path.name); }}};
+  const auto unset = [&path](auto& body) { body.set(path.name, std::nullopt); };
+  edits.push_back({"set(nullopt)", [&path, unset](Block& b) { in_body(b, path, unset); },
+                   edits.front().effect});
+  if (place.is_generated()) {
+    const auto clear = [&path](auto& body) { body.set(path.name, List{}); };
+    edits.push_back({"set(List{})", [&path, clear](Block& b) { in_body(b, path, clear); }});
+  }
   const bool exists = place.argument() != nullptr || !place.blocks().empty();
   if (exists && !path.prefix.empty())
     edits.push_back({"erase(path)", [&path](Block& b) { b.erase(path.text()); }});

@@ -24,7 +24,8 @@ void merge_into(BodyStore& body, const Name& name, const ValueView& members);
 ///     // "tags": "${merge(var.tags, { Team = \"a\" })}"
 ///
 /// If `members` is null, the call changes nothing, as Terraform's `merge` skips a null. A null
-/// inside `members` wins like any other value. To make the argument itself null, use `set`.
+/// inside `members` wins like any other value. To make the argument itself null, use `set`. A
+/// member that is an empty optional is skipped, so the old member stays; remove it with `set_in`.
 ///
 /// Takes time proportional to the product of the two objects' sizes.
 /// @throws Error if either side is not an object, an expression or null, or if `name` is a nested

@@ -126,6 +126,67 @@ TFPP_INLINE void BodyStore::set(const Name& name, const ValueView& value,
   set_argument(storage(), name, value, where);
 }
 
+/// Moves the static and `dynamic` blocks called `type` from `body` to the result.
+inline Tape take_blocks(BodyStore& body, std::string_view type) {
+  Tape kept;
+  Tape taken;
+  if (!body.may_have_blocks(type)) return taken;
+  for (const ItemRef item : body.items())
+    (is_block_of(item, type) || is_generator_of(item, type) ? taken : kept).append(item);
+  if (!taken.empty()) body.replace_items(kept.items());
+  return taken;
+}
+
+inline bool generates(const BodyStorage& body, std::string_view type) noexcept {
+  for (BlockRef block = body.first_block(); block; block = block.next_block())
+    if (is_generator_of(block, type)) return true;
+  return false;
+}
+
+/// Returns whether `body` has an empty list `type` that a `dynamic` block would replace unnoticed.
+/// Writing reports one that the program has built over nothing; see `add_generator`.
+inline bool hides_empty_list(const BodyStore& body, std::string_view type) {
+  if (const ValueRef list = body.find_value(type); !list.is_list() || !list.empty()) return false;
+  for (const BlockRef block : body.items().blocks())
+    if (is_generator_of(block, type) && !(block.is_built() && generates_nothing(block)))
+      return true;
+  return false;
+}
+
+/// Implements `set_item` for a body that has nested blocks.
+TFPP_NOINLINE inline void set_among_blocks(BodyStore& body, BodyStorage& storage, const Name& name,
+                                           const ValueView& value, std::source_location where) {
+  const bool may_be_list = value.as_text() == nullptr && value.as_expr() == nullptr &&
+                           value.as_natural() == nullptr && value.as_boolean() == nullptr;
+  const bool is_generated =
+      may_be_list && storage.generates_blocks() && generates(storage, name.view());
+  if (!is_generated && (!value.is_absent() || !storage.index().may_be_block(Access::key(name))))
+    return set_argument(storage, name, value, where);
+  // The name may be a part of what changes.
+  const std::string type(name.view());
+  if (value.is_absent()) {
+    body.erase(type);
+    take_blocks(body, type);
+    return;
+  }
+  body.change_or_restore([&] {
+    set_argument(storage, name, value, where);
+    if (!hides_empty_list(body, type)) return;
+    change_or_undo(storage, type, [&] {
+      fail(
+          {"a dynamic block would still generate these blocks, although the list is empty; to "
+           "remove it, call erase_blocks(\"",
+           type, "\") first; to keep it, set the list before you add that block"});
+    });
+  });
+}
+
+TFPP_INLINE void BodyStore::set_item(const Name& name, const ValueView& value,
+                                     std::source_location where) {
+  if (storage().first_block()) return set_among_blocks(*this, storage_, name, value, where);
+  set_argument(storage_, name, value, where);
+}
+
 TFPP_INLINE void BodyStore::set_once(std::initializer_list<MemberView> arguments) {
   set_arguments(storage(), arguments);
 }
@@ -195,12 +256,7 @@ TFPP_INLINE void BodyStore::erase_blocks_named(std::string_view name, bool with_
   const std::string type(name);
   change_or_undo(storage(), {}, [&] { reject_path(row(), items(), type); });
   if (with_argument) erase(type);
-  if (!may_have_blocks(type)) return;
-  Tape kept;
-  Tape erased;
-  for (const ItemRef item : items())
-    (is_block_of(item, type) || is_generator_of(item, type) ? erased : kept).append(item);
-  replace_items(kept.items());
+  const Tape erased = take_blocks(*this, type);
   for (const BlockRef block : erased.items().blocks())
     if (!block.is_known()) note_emptied(provided_type(block));
 }

@@ -38,7 +38,7 @@ TFPP_INLINE void PendingArgument::store_in(BodyStore& block) const {
     const ValueRef before = body.find_value(name_);
     if (!may_drop && drops_elements(before))
       fail_dropped_elements(place_of_call(body, where_), name_);
-    body.set(name_, result(before), where_);
+    body.set_item(name_, result(before), where_);
   });
 }
 

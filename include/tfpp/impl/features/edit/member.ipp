@@ -351,7 +351,10 @@ TFPP_INLINE std::optional<std::string> set_inside(BodyStore& body, std::string_v
   }
   std::optional<std::string> name = is_ordinary ? own : remove_inside(body, own);
   if (name) note_removal(body, *name);
-  return name;
+  if (!name || !body.may_have_blocks(*name)) return name;
+  // The path means only the argument, whereas `set` would also remove a `dynamic` block.
+  body.erase(*name);
+  return std::nullopt;
 }
 
 }  // namespace tfpp::detail
