@@ -16,8 +16,8 @@
 ///     std::println("{}", check(doc));
 ///     std::format("{:>8}", diagnostic.severity)  // "   error"
 ///
-/// An `Expr`, a `Value` or a block cannot be formatted, because it would become plain text. Use
-/// `tmpl` to put it into a string.
+/// An `Expr`, a `Value`, a `ValueReader` or a block cannot be formatted, because it would become
+/// plain text. Use `tmpl` to put it into a string, or call a reader's `as_string` or `json`.
 
 /// @cond
 // NOLINTBEGIN(bugprone-std-namespace-modification): the constraints admit only tfpp's types.
@@ -30,9 +30,10 @@ struct std::formatter<T, char> : std::formatter<std::string_view> {
   }
 };
 
-// A result such as `Diagnostics` is also a range, which the standard library would format.
+// `Diagnostics` and `JsonValue` are also ranges, which the standard library would format.
 template <std::ranges::input_range T>
-  requires std::same_as<T, std::remove_cvref_t<T>> && tfpp::detail::PrintedResult<T>
+  requires std::same_as<T, std::remove_cvref_t<T>> &&
+               (tfpp::detail::PrintedResult<T> || tfpp::detail::ReadValue<T>)
 constexpr std::range_format std::format_kind<T> = std::range_format::disabled;
 // NOLINTEND(bugprone-std-namespace-modification)
 /// @endcond

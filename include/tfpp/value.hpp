@@ -63,28 +63,42 @@ class StoredValue : public Printable {
   ///     List{1, var("n")}.holds_expression()  // true
   [[nodiscard]] bool holds_expression() const noexcept { return detail::holds_expression(node()); }
 
-  /// Returns the contents of a string, the digits of a number, or the source of an expression
-  /// (without quotes for a template). Returns an empty string for other kinds.
+  /// Returns the contents of a string, or the digits of a number.
   ///
-  ///     Value(var("n") + 1).text()  // var.n + 1
-  [[nodiscard]] std::string_view text() const noexcept TFPP_LIFETIMEBOUND;
+  ///     Value("web").text()  // web
+  ///
+  /// @throws Error for any other value, and for a `raw` string with `${` or `%{`.
+  [[nodiscard]] std::string_view text() const TFPP_LIFETIMEBOUND;
 
-  /// Returns the number of list elements or object members, or 0 for other kinds. Takes linear
-  /// time.
+  /// Returns the number of list elements or object members, or 0 for null. Takes linear time.
   ///
   ///     List{"a", "b"}.size()  // 2
-  [[nodiscard]] std::size_t size() const noexcept;
+  ///
+  /// @throws Error for a string, a number, a bool or an expression.
+  [[nodiscard]] std::size_t size() const;
+  /// Returns whether a string has no characters, or else whether `size()` is 0.
+  ///
+  ///     Value("").empty()  // true
+  ///
+  /// @throws Error for a number, a bool or an expression.
+  [[nodiscard]] bool empty() const {
+    return kind() == ValueKind::text ? text().empty() : size() == 0;
+  }
   /// @cond
-  TFPP_MISTAKE("write size() == 0", bool empty() const);
   TFPP_MISTAKE("a Value is for writing; loop over the data that it was made from",
                void members() const);
   /// @endcond
 
   /// Returns whether two values are equivalent when Terraform reads them as expressions. Requires
-  /// <tfpp/compare.hpp>; see `equal` there.
+  /// <tfpp/compare.hpp>; see `equal` there. The result converts to `bool`, but not to a value. To
+  /// let Terraform compare the two, write `to_expr(a) == to_expr(b)`.
   template <std::derived_from<StoredValue> A, std::derived_from<StoredValue> B>
-  friend bool operator==(const A& a, const B& b) {
-    return RequiredEquality<A>::type::of_values(a, b);
+  friend Sameness operator==(const A& a, const B& b) {
+    return Sameness(RequiredEquality<A>::type::of_values(a, b));
+  }
+  template <std::derived_from<StoredValue> A, std::derived_from<StoredValue> B>
+  friend Sameness operator!=(const A& a, const B& b) {
+    return Sameness(!RequiredEquality<A>::type::of_values(a, b));
   }
 
   /// Lets `value` be passed wherever a value is expected, by emitting it to `sink`.

@@ -37,6 +37,7 @@ tfpp_add_constraints(
   members.fail.cpp
   ostream.fail.cpp
   own_json.fail.cpp
+  sameness.fail.cpp
   settings.fail.cpp
   templates.fail.cpp
   typed.fail.cpp

@@ -398,9 +398,6 @@ void f() { set({{"\xFF", 1}}); }
 #elif defined(CASE_number_that_is_none)
 // expect-error: conversion from|no viable conversion|no match
 Number one = "1";
-#elif defined(CASE_list_empty)
-// expect-first-error: write size\(\) == 0
-bool f() { return List{1}.empty(); }
 #elif defined(CASE_lifecycle_in_braces)
 // expect-first-error: write lifecycle\(Lifecycle\(\)
 void f() { Resource("a_b", "c").lifecycle({{"prevent_destroy", true}}); }

@@ -80,12 +80,8 @@ BOOST_AUTO_TEST_CASE(distinguishes_null_absent_and_empty) {
 BOOST_AUTO_TEST_CASE(reports_text_and_size) {
   BOOST_TEST(Value("a b").text() == "a b");
   BOOST_TEST(Value(1.5).text() == "1.5");
-  BOOST_TEST(Value(x).text() == "var.x");
-  BOOST_TEST(Value(List{"a"}).text() == "");
-  BOOST_TEST(Value(nullptr).text() == "");
   BOOST_TEST(Value(List{1, List{2, 3}}).size() == 2U);
   BOOST_TEST(Value({{"a", List{1, 2}}, {"b", 2}, {"c", 3}}).size() == 3U);
-  BOOST_TEST(Value("text").size() == 0U);
 }
 
 BOOST_AUTO_TEST_CASE(expressions_are_found_at_any_depth) {

@@ -20,6 +20,8 @@ template <class Base = BodyStore>
 TFPP_UNAVAILABLE("this object is const; remove the const, or call the setter on a copy")
 Base& changeable(const std::type_identity_t<Base>& object) noexcept;
 
+class Sameness;
+
 /// The `bool` parameter of a setter. It rejects a pointer, so that `"false"` does not become true.
 struct Bool {
   template <class T>
@@ -28,6 +30,9 @@ struct Bool {
     static_assert(!std::is_pointer_v<std::decay_t<T>>,
                   "this setter takes a bool, and a string or a pointer would always be true; write "
                   "true or false");
+    static_assert(!std::is_same_v<T, Sameness>,
+                  "C++ has compared these blocks or values, and Terraform takes only a constant "
+                  "here: write bool(a == b) if you mean that");
   }
   bool value;
 };

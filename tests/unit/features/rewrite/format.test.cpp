@@ -49,7 +49,6 @@ BOOST_AUTO_TEST_CASE(each_result_has_the_text_that_a_stream_gets) {
   expect_same_text(testing::checks_clean(doc));
   expect_same_text(doc);
   expect_same_text(doc.at("output.o"));
-  expect_same_text(doc.at("output.o").get("value"));
   expect_same_text(doc.kind());
   expect_same_text(type("list(string)"));
 }

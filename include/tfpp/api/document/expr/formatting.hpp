@@ -11,6 +11,8 @@
 /// Decides which of the library's types `std::format` takes.
 namespace tfpp {
 
+class ValueReader;
+
 /// @private Argument-dependent lookup finds this only for a type that has to do with tfpp.
 void belongs_to_tfpp(const auto& object);
 
@@ -23,6 +25,7 @@ namespace detail {
 using tfpp::belongs_to_tfpp;
 
 class ExpressionOperators;
+class Sameness;
 class StoredValue;
 
 /// The least that the library's `<<` needs of a stream.
@@ -34,10 +37,14 @@ struct PrintedText {
   std::string text{};
 };
 
+template <class T>
+concept ReadValue = std::is_convertible_v<const T*, const ValueReader*>;
+
 /// An expression, a value or a block.
 template <class T>
-concept PartOfConfiguration = std::is_convertible_v<const T*, const ExpressionOperators*> ||
-                              std::is_convertible_v<const T*, const StoredValue*>;
+concept PartOfConfiguration =
+    ReadValue<T> || std::is_convertible_v<const T*, const ExpressionOperators*> ||
+    std::is_convertible_v<const T*, const StoredValue*>;
 
 namespace own_types {
 /// Hides the function above from ordinary lookup.
@@ -60,10 +67,16 @@ template <tfpp::detail::PartOfConfiguration T, class Char>
 struct std::formatter<T, Char> {
   constexpr auto parse(auto& context) { return context.begin(); }
   auto format(const T& /*part*/, auto& context) const -> decltype(context.out()) {
-    static_assert(false,
+    static_assert(!tfpp::detail::ReadValue<T>,
+                  "a value that was read would be formatted as JSON, with its quotes: call "
+                  "as_string() or json(), or use tmpl(\"web-{}\", value) to interpolate it");
+    static_assert(tfpp::detail::ReadValue<T>,
                   "an expression, a value or a block would become plain text: use "
                   "tmpl(\"web-{}\", e) to interpolate it, or to_native(e) to log it");
     return context.out();
   }
 };
+
+template <class Char>
+struct std::formatter<tfpp::detail::Sameness, Char> : std::formatter<bool, Char> {};
 /// @endcond

@@ -171,10 +171,14 @@ class BlockView : public detail::bases::BlockViewBase {
   }
 
   /// Returns whether two blocks are equivalent to Terraform, or both absent. Requires
-  /// <tfpp/compare.hpp>; see `equal` there.
+  /// <tfpp/compare.hpp>; see `equal` there. The result converts to `bool`, but not to a value.
   template <std::same_as<BlockView> A, std::same_as<BlockView> B>
-  friend bool operator==(const A& a, const B& b) {
-    return detail::RequiredEquality<A>::type::of_views(a, b);
+  friend detail::Sameness operator==(const A& a, const B& b) {
+    return detail::Sameness(detail::RequiredEquality<A>::type::of_views(a, b));
+  }
+  template <std::same_as<BlockView> A, std::same_as<BlockView> B>
+  friend detail::Sameness operator!=(const A& a, const B& b) {
+    return detail::Sameness(!detail::RequiredEquality<A>::type::of_views(a, b));
   }
 
  private:

@@ -222,8 +222,9 @@ class ValueReader {
   /// Takes linear time.
   /// @throws Error for a string, a number, a bool or an expression.
   [[nodiscard]] std::size_t size() const;
-  /// Returns whether `size()` is 0.
-  [[nodiscard]] bool empty() const { return size() == 0; }
+  /// Returns whether a string has no characters, or else whether `size()` is 0.
+  /// @throws Error for a number, a bool or an expression.
+  [[nodiscard]] bool empty() const;
 
   /// Iterates over the elements of a list. An absent or null value has none.
   ///
@@ -285,7 +286,8 @@ class ValueReader {
   friend int operator<=>(detail::ComparedReader /*a*/, detail::ComparedScalar /*b*/) { return 0; }
   /// @endcond
 
-  /// Prints the value as compact JSON. An absent value prints nothing.
+  /// Prints the value as compact JSON, so a string has quotes. An absent value prints nothing.
+  /// `std::format` does not take a reader; pass it `as_string()` or `json()`.
   template <detail::TextStream Stream>
   friend Stream& operator<<(Stream& stream, const ValueReader& value) {
     return detail::write_text(stream, value.exists() ? value.json() : std::string());

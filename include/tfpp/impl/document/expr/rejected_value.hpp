@@ -107,6 +107,11 @@ void reject_value() {
     static_assert(is_value<T>,
                   "a ValueView may hold an expression, which is not allowed here; take a "
                   "LiteralView as the parameter");
+  } else if constexpr (std::same_as<T, Sameness>) {
+    static_assert(is_value<T>,
+                  "C++ has compared these blocks or values, so Terraform would get a constant: "
+                  "write a.ref() == b.ref() or to_expr(a) == to_expr(b), or bool(a == b) if you "
+                  "mean the constant");
   } else if constexpr (text::Character<T>) {
     static_assert(is_value<T>,
                   "a character is neither a string nor a number: write \"c\" for a string, or "

@@ -5,6 +5,7 @@
 #include <tfpp/api/document/expr/value_sink.hpp>
 #include <tfpp/impl/base/access.hpp>
 #include <tfpp/impl/document/expr/own_functions.hpp>
+#include <tfpp/impl/document/expr/sameness.hpp>
 
 #include <concepts>
 #include <optional>
@@ -227,8 +228,10 @@ consteval bool is_viewable() {
   } else if constexpr (Range<T>) {
     return is_viewable<ElementOf<T>, Expressions>();
   } else {
+    // With `Sameness`, an operator gets as far as the message of `reject_value`.
     return std::same_as<T, std::nullptr_t> || std::same_as<T, std::nullopt_t> ||
-           std::derived_from<T, BasicView<Expressions>> || std::derived_from<T, LiteralView>;
+           std::same_as<T, Sameness> || std::derived_from<T, BasicView<Expressions>> ||
+           std::derived_from<T, LiteralView>;
   }
 }
 

@@ -219,10 +219,15 @@ class BodyStore : public ExpressionOperators {
   [[nodiscard]] std::vector<BlockView> static_blocks(std::string_view type) const;
 
   /// Returns whether two blocks or bodies mean the same to Terraform and have the same comments.
-  /// Requires <tfpp/compare.hpp>; see `equal` there.
+  /// Requires <tfpp/compare.hpp>; see `equal` there. The result converts to `bool`, but not to a
+  /// value. To let Terraform compare two variables, write `a.ref() == b.ref()`.
   template <std::derived_from<BodyStore> A, std::derived_from<BodyStore> B>
-  friend bool operator==(const A& a, const B& b) {
-    return RequiredEquality<A>::type::of_bodies(a, b);
+  friend Sameness operator==(const A& a, const B& b) {
+    return Sameness(RequiredEquality<A>::type::of_bodies(a, b));
+  }
+  template <std::derived_from<BodyStore> A, std::derived_from<BodyStore> B>
+  friend Sameness operator!=(const A& a, const B& b) {
+    return Sameness(!RequiredEquality<A>::type::of_bodies(a, b));
   }
 
  private:

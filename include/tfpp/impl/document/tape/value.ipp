@@ -24,14 +24,30 @@ TFPP_INLINE bool holds_expression(ValueRef value) noexcept {
   return value.is_expression();
 }
 
-TFPP_INLINE std::string_view StoredValue::text() const noexcept {
-  const ValueKind k = kind();
-  return k == ValueKind::text || k == ValueKind::number || k == ValueKind::expression
-             ? node().text()
-             : "";
+/// Returns whether `value` is an expression, or a raw string that Terraform reads as a template.
+inline bool is_left_to_terraform(ValueRef value) noexcept {
+  return value.is_expression() ||
+         (value.is_text() && value.is_verbatim() && text::has_template_markers(value.text()));
 }
 
-TFPP_INLINE std::size_t StoredValue::size() const noexcept {
+TFPP_INLINE std::string_view StoredValue::text() const {
+  if (is_left_to_terraform(node()))
+    throw Error(
+        "the value is an expression, so only Terraform knows its text; build a string from it with "
+        "tmpl(\"{}-logs\", value), or log its source with to_native(value)");
+  if (kind() != ValueKind::text && kind() != ValueKind::number)
+    fail({"expected a string or a number, but found ", name_of(kind()),
+          "; test kind() first, or log the value with to_native(value)"});
+  return node().text();
+}
+
+TFPP_INLINE std::size_t StoredValue::size() const {
+  if (is_left_to_terraform(node()))
+    throw Error(
+        "the value is an expression, so only Terraform knows its size; write fn::length(value), or "
+        "test kind() first");
+  if (!node().is_compound() && !node().is_null())
+    fail({"expected a list or an object, but found ", name_of(kind()), "; test kind() first"});
   return node().is_object() ? node().members().size() : node().elements().size();
 }
 
@@ -52,7 +68,7 @@ TFPP_INLINE void emit_key(ValueSink& sink, const ValueView& key) {
   const Value name(key);
   if (name.kind() != ValueKind::text && name.kind() != ValueKind::number)
     fail({"the key of a map must be a string or a number, but found ", name_of(name.kind())});
-  sink.key(name.text(), false);
+  sink.key(node_of(name).text(), false);
 }
 
 TFPP_INLINE ValueRef StoredValue::node() const {

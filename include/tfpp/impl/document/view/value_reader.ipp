@@ -196,6 +196,10 @@ TFPP_INLINE std::size_t ValueReader::size() const {
   return node_.is_object() ? node_.members().size() : node_.elements().size();
 }
 
+TFPP_INLINE bool ValueReader::empty() const {
+  return !place_.is_lenient && is_string() ? as_string().empty() : size() == 0;
+}
+
 TFPP_INLINE ValueReader ValueReader::operator[](std::size_t index) const {
   for (ValueReader element : *this)
     if (index-- == 0) return element;

@@ -13,7 +13,7 @@ TFPP_INLINE std::string printed_text(const ValueView& value) {
   const Value stored(value);
   if (!stored.holds_expression()) return to_native(stored);
   if (stored.kind() == ValueKind::expression && node_of(stored).is_template())
-    return std::string(stored.text());
+    return std::string(node_of(stored).text());
   return joined({"${", to_native(stored), "}"});
 }
 

@@ -28,8 +28,9 @@ class ReferenceEdits {
     Edit edit{begin, end, native(to_expr(value), minimum)};
     const bool is_interpolated =
         text_.substr(0, begin).ends_with("${") && text_.substr(end).starts_with('}');
-    if (node_of(value).is_text() && is_interpolated && !joins_indentation(begin - 2, value.text()))
-      edit.literal = value.text();
+    if (node_of(value).is_text() && is_interpolated &&
+        !joins_indentation(begin - 2, node_of(value).text()))
+      edit.literal = node_of(value).text();
     edits_.push_back(std::move(edit));
   }
 

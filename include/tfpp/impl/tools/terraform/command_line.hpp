@@ -71,7 +71,7 @@ class CommandLine {
   template <class Options>
   void variables(const Options& options, const std::filesystem::path& directory) {
     paths("-var-file=", options.variable_files);
-    if (options.variables.size() == 0) return;
+    if (options.variables.empty()) return;
     const std::filesystem::path file = directory / "variables.tfvars.json";
     save_variables(options.variables, file);
     secrets_.add(node_of(options.variables));

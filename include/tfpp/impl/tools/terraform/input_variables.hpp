@@ -58,7 +58,7 @@ class DeclaredVariables {
 /// Returns the errors of `DeclaredVariables`. It reads nothing if no variable is given.
 inline Diagnostics undeclared_variables(const Object& given,
                                         const std::filesystem::path& directory) {
-  return given.size() == 0 ? Diagnostics() : DeclaredVariables(directory).errors_in(given);
+  return given.empty() ? Diagnostics() : DeclaredVariables(directory).errors_in(given);
 }
 
 }  // namespace tfpp::detail

@@ -80,7 +80,7 @@ inline std::map<std::string, Object> variables_by_root(const Object& given,
                                                        const std::string& folder,
                                                        const std::vector<std::string>& roots) {
   std::map<std::string, Object> out;
-  if (given.size() == 0) return out;
+  if (given.empty()) return out;
   const ValueReader all(node_of(given), {});
   std::set<std::string_view> used;
   for (const std::string& root : roots) {

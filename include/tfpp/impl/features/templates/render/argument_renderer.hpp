@@ -172,7 +172,8 @@ class ArgumentRenderer {
     }
     std::unordered_set<std::string> seen;
     for (const Value& address : added)
-      if (seen.emplace(address.text()).second) kept.parts.push_back({{.stored = node_of(address)}});
+      if (seen.emplace(node_of(address).text()).second)
+        kept.parts.push_back({{.stored = node_of(address)}});
     if (is_changed && kept.parts.empty()) return;
     if (is_changed) list.term = mark_dependent_and_fold(list_term(std::move(kept)));
     ArgumentWriter(context_.printer, block, item).append(out, list, {});
