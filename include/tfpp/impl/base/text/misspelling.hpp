@@ -62,7 +62,8 @@ inline bool is_slip_in_word(std::string_view a, std::string_view b, std::size_t 
 /// Returns whether `given`, apart from a `*` at its end, is the plural of `name`.
 inline bool is_plural_of(std::string_view given, std::string_view name) {
   const std::string_view word = given.substr(0, given.find_last_not_of('*') + 1);
-  if (name.ends_with('y')) return word == std::string(name.substr(0, name.size() - 1)) + "ies";
+  if (name.ends_with('y') && word == std::string(name.substr(0, name.size() - 1)) + "ies")
+    return true;
   return word == std::string(name) + "s" || word == std::string(name) + "es";
 }
 
