@@ -40,7 +40,7 @@ tfpp_assign(functions
   unit/features/functions/)
 tfpp_assign(project
   stored/ unit/features/settings/ unit/features/testing/ unit/tools/moves/ unit/tools/plans/ unit/tools/projects/
-  laws/false_passes laws/policies laws/references laws/states unit/document/write/mistakes
+  laws/addresses laws/false_passes laws/policies laws/references laws/states unit/document/write/mistakes
   unit/features/check/built_lint unit/features/check/built_mistakes unit/features/edit/deep_merge
   unit/features/edit/scope unit/load/broken_files unit/load/repeated_keys unit/load/source_map)
 tfpp_assign(running

@@ -22,16 +22,15 @@
 ///
 ///     aws_instance.web        a resource; `resource.run.x` if its type is a reserved word
 ///     var.env                 a variable
-///     local.x                 the `locals` block that declares `x`
+///     local.x                 a local value
 ///     data.aws_ami.x          any other labeled block: `module.m`, `output.ip`, `run.first`
 ///     output["a b"]           a label that is not an identifier
 ///     provider.aws.west       a provider configuration; `provider.aws` is the default
 ///     moved.aws_instance.old  `moved` and `removed` by `from`, `import` by `to`,
 ///                             `override_resource` and the like by `target`
-///     terraform               an unlabeled block
+///     terraform               all `terraform` blocks together; likewise `locals`
 ///
-/// If several blocks share an address, as `locals` and `terraform` blocks do, a lookup returns the
-/// first. Functions that return several results take linear time and preserve the document's order.
+/// Functions that return several results take linear time and preserve the document's order.
 /// A view keeps showing what it showed when it was taken, so loops and visitors may change the
 /// document.
 ///
@@ -78,6 +77,8 @@ std::vector<BlockView> Document::blocks() const {
 /// Returns the top-level blocks of one type.
 ///
 ///     for (const BlockView& moved : doc.blocks("moved")) std::cout << moved.get("to");
+///
+/// @throws Error if the document has no such block and Terraform has no such block type.
 template <detail::Included>
 std::vector<BlockView> Document::blocks(std::string_view type) const {
   return detail::blocks_of_type(*this, type);
@@ -127,9 +128,11 @@ std::vector<BlockView> Document::modules(std::string_view name) const {
   return detail::blocks_of(*this, grammar::module_block, name);
 }
 
-/// Returns the provider configurations whose local name matches the pattern, with any alias.
+/// Returns the provider configurations whose local name matches the pattern, with any alias. An
+/// address names one configuration.
 ///
-///     doc.providers("aws");  // provider.aws, provider.aws.west
+///     doc.providers("aws");           // provider.aws, provider.aws.west
+///     doc.providers("provider.aws");  // provider.aws
 template <detail::Included>
 std::vector<BlockView> Document::providers(std::string_view name) const {
   return detail::blocks_of(*this, grammar::provider_block, name);
@@ -156,7 +159,11 @@ ValueReader Document::local(std::string_view name) const {
 ///
 ///     if (const BlockView env = doc.find("var.env")) std::cout << env.get("default");
 ///
-/// @throws Error if `address` is malformed or names an instance.
+/// For `local.x`, the result is a `locals` block with only that value. For `terraform`, it has the
+/// settings of all such blocks, and their `required_version` constraints are joined by commas.
+///
+/// @throws Error if `address` is malformed, names an instance, or is a type such as `moved` that
+///   has several blocks.
 template <detail::Included>
 BlockView Document::find(std::string_view address) const {
   return detail::find_by_address(*this, address);

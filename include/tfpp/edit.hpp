@@ -44,10 +44,8 @@ using BlockCondition = FunctionRef<bool(const BlockView&)>;
 
 void edit_at(Document& document, std::string_view address, BlockEdit edit);
 
-std::size_t edit_each(Document& document, BlockCondition is_wanted, std::string_view pattern,
-                      BlockEdit edit);
-std::size_t edit_each(EditedModules& modules, BlockCondition is_wanted, std::string_view pattern,
-                      BlockEdit edit);
+std::size_t edit_each(Document& document, const VisitedBlocks& visited, BlockEdit edit);
+std::size_t edit_each(EditedModules& modules, const VisitedBlocks& visited, BlockEdit edit);
 
 /// Makes a `BlockEdit` of the program's function for the class `B`.
 template <class B, class F>
@@ -65,8 +63,7 @@ struct TypedEdit {
 
   template <class Documents>
   std::size_t for_each(Documents& documents, std::string_view pattern) const {
-    const auto is_wanted = [&](const BlockView& block) { return is_of_class<B>(block, pattern); };
-    return edit_each(documents, is_wanted, pattern, *this);
+    return edit_each(documents, VisitedBlocks::of<B>(pattern), *this);
   }
 
   F& edit;
@@ -79,7 +76,7 @@ std::size_t erase_where(Document& document, BlockCondition condition);
 void rename_in(Document& document, std::string_view from, std::string_view to,
                const RenameOptions& options);
 
-/// Replaces the block that has the address of `block`, and returns whether there was one.
+/// Replaces what has the address of `block` or of its items. Returns false if there is nothing.
 bool replace_namesake(Document& document, const BodyStore& block);
 
 }  // namespace detail
@@ -92,8 +89,9 @@ bool replace_namesake(Document& document, const BodyStore& block);
 /// The block keeps its position and its source locations. Takes amortized time linear in the size
 /// of the block, regardless of the size of the document.
 ///
-/// For the address `terraform`, `edit` gets the settings of all `terraform` blocks. A change goes
-/// to the first block that has the setting, and a new setting goes to the first block.
+/// For a local value, `edit` gets the whole block that declares it. For `terraform` or `locals`, it
+/// gets the settings of all such blocks. A change goes to the first block that has the setting, and
+/// a new setting goes to the first block.
 ///
 /// @param edit gets a copy, which replaces the block afterward. It may read and change the
 /// document.
@@ -116,13 +114,14 @@ Self Document::edit(this Self&& me, std::string_view address, F&& edit) {
 /// in their current state, unless they have been erased by then.
 ///
 /// @tparam B `Resource`, `Data`, `Ephemeral`, `Module`, `Variable`, `Output`, `Provider`, or a
-///   class derived from one. A generated class selects its type, which `pattern` still starts
-///   with. A generated module class selects the calls of its source, or the one that `pattern`
-///   names.
+///   class derived from one. A generated class selects its type, so `pattern` may be only a name.
+///   A generated module class selects the calls of its source, or the one that `pattern` names.
 /// @param pattern an address, with or without its prefix: `aws_instance.web_?`, `module.vpc` or
 ///   `vpc`. `*` matches any string and `?` one byte. Omitted labels match anything, as in `aws_*`.
-/// @throws Error as `edit` does, or if `pattern` can match no such block. The document is then
-///   unchanged.
+///   `aws` is every configuration of that provider, and `provider.aws` only the default one.
+/// @throws Error as `edit` does, or if `pattern` can match no such block. A pattern that happens to
+///   match nothing throws only if it is a block's name without the type, or misspells a type in
+///   the document. The document is then unchanged.
 template <class B, class F, detail::Included>
 std::size_t Document::for_each(std::string_view pattern, F&& edit) {
   return detail::TypedEdit<B, F>{edit}.for_each(*this, pattern);
@@ -133,6 +132,7 @@ std::size_t Document::for_each(std::string_view pattern, F&& edit) {
 ///
 ///     doc.erase("output.ip");
 ///     doc.erase("local.x");  // removes only x, and its block if that becomes empty
+///     doc.erase("terraform");  // removes all such blocks
 ///
 /// @throws Error if there is no such block.
 template <class Self, detail::Included>
@@ -143,6 +143,7 @@ Self Document::erase(this Self&& me, std::string_view address) {
 
 /// Removes the blocks for which `condition(BlockView)` is true and returns their number. Takes
 /// linear time. `condition` may change the document, as in `for_each`. Its exceptions propagate.
+/// It gets a `locals` block as a whole; to remove one of its values, call `erase`.
 ///
 ///     doc.erase_if([](const BlockView& block) { return block.type() == "output"; });
 ///
@@ -173,9 +174,10 @@ std::size_t Document::erase_if(Condition&& condition) {
 ///
 /// @param options whether to record the change in a `moved` block; a resource or a module call
 ///   requires `.moved`
-/// @throws Error if the document neither declares `from` nor refers to it, if that is a default
-///   provider configuration, if `to` is taken or invalid, or if the addresses differ in more than
-///   the last name.
+/// @throws Error if the document neither declares `from` nor refers to it; the old address in a
+///   `moved` or `removed` block is no reference. Also if `from` is a default provider
+///   configuration, if `to` is taken or invalid, or if the addresses differ in more than the last
+///   name.
 template <class Self, detail::Included>
 Self Document::rename(this Self&& me, std::string_view from, std::string_view to,
                       const RenameOptions& options) {
@@ -189,9 +191,12 @@ Self Document::rename(this Self&& me, std::string_view from, std::string_view to
 }
 
 /// Replaces the block that has the same address, or adds `block` if there is no such block.
-/// Unlabeled blocks such as `moved`, `locals` and `terraform` are always added.
 ///
 ///     doc.add_or_replace(Variable("env").description("The stage to deploy."));
+///     doc.add_or_replace(Terraform().required_version(">= 1.9"));  // keeps the other settings
+///
+/// A `Locals` block replaces each of its values, and a `Terraform` block each of its settings and
+/// required providers, in whichever block they are. A backend replaces any `backend` or `cloud`.
 ///
 /// @throws Error under the same conditions as `add`, except for a duplicate address.
 template <class Self, detail::GivenBlock B, detail::Included>

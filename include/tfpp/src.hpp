@@ -70,6 +70,7 @@
 #include <tfpp/impl/document/view/block_view.ipp>
 #include <tfpp/impl/document/view/debug.ipp>
 #include <tfpp/impl/document/view/implied_providers.ipp>
+#include <tfpp/impl/document/view/object_pattern.ipp>
 #include <tfpp/impl/document/view/path.ipp>
 #include <tfpp/impl/document/view/place_text.ipp>
 #include <tfpp/impl/document/view/references.ipp>

@@ -6,6 +6,10 @@
 
 namespace tfpp::detail {
 
+constexpr bool has_glob_wildcards(std::string_view pattern) noexcept {
+  return pattern.find_first_of("*?") != std::string_view::npos;
+}
+
 /// Returns whether `text` matches `pattern`, where `*` matches any bytes and `?` matches one byte.
 constexpr bool matches_glob(std::string_view pattern, std::string_view text) noexcept {
   std::size_t p = 0;

@@ -471,7 +471,7 @@ BOOST_AUTO_TEST_CASE(random_edits_match_a_document_built_from_scratch, *tfpp_tes
       if (what == 2) {
         model.erase(i);
         doc.erase_if([&](const BlockView& block) {
-          return type == "locals" ? detail::node_of(block) == detail::node_of(doc.find(address))
+          return type == "locals" ? block.has(address.substr(address.find('.') + 1))
                                   : block.address() == address;
         });
       } else {

@@ -257,7 +257,7 @@ BOOST_AUTO_TEST_CASE(count_matching_blocks) {
              "resource \"aws_instance\": expected 3, found 2: aws_instance.web, aws_instance.db");
   BOOST_TEST(count_is(doc, data_sources(), 0).message() ==
              "data source: expected 0, found 1: data.aws_ami.x");
-  BOOST_TEST(count_is(with_module(), modules("nat"), 1).message() ==
+  BOOST_TEST(count_is(with_module(), modules("nat").without_modules(), 1).message() ==
              "module \"nat\": expected 1, found 0; there is no module \"nat\"; did you mean "
              "module.net?");
 }

@@ -70,8 +70,8 @@ BOOST_AUTO_TEST_CASE(a_diagnostic_is_found_by_rule_and_address) {
   BOOST_TEST(has_diagnostic(load("{"), "json-syntax"));
   BOOST_TEST(!has_diagnostic(invalid, "undeclared-variable", "output.p"));
   BOOST_TEST(!has_diagnostic(invalid, "undeclared-local"));
-  const std::string message = has_diagnostic(invalid, "unused-thing", "output.o").message();
-  BOOST_TEST(message.starts_with("expected [unused-thing] in output.o, found:\n<text>:1:"),
+  const std::string message = has_diagnostic(invalid, "unused-local", "output.o").message();
+  BOOST_TEST(message.starts_with("expected [unused-local] in output.o, found:\n<text>:1:"),
              message);
   BOOST_TEST(message.find("[undeclared-variable]\n  in output.o") != std::string::npos, message);
   BOOST_TEST(has_diagnostic(load(clean), "json-syntax").message() ==
@@ -116,9 +116,8 @@ BOOST_AUTO_TEST_CASE(a_plan_shows_that_a_validation_rejects_a_value) {
   BOOST_TEST(has_diagnostic(plan_offline(doc, wrong), "failed-validation", "var.env"));
   BOOST_TEST(has_diagnostic(plan_offline(Project().add(Root("r").add(doc)), wrong), "failed-*"));
   BOOST_TEST(!has_diagnostic(plan_offline(doc, {.variables = {{"env", "y"}}}), "*"));
-  BOOST_TEST(has_diagnostic(plan_offline(doc, wrong), "failed-validaton")
-                 .message()
-                 .starts_with("expected [failed-validaton] (did you mean failed-validation?)"));
+  BOOST_CHECK_THROW(static_cast<void>(has_diagnostic(plan_offline(doc, wrong), "failed-validaton")),
+                    Error);
 }
 
 BOOST_AUTO_TEST_CASE(the_target_applies_to_the_blocks_of_a_directory) {

@@ -223,7 +223,7 @@ BOOST_AUTO_TEST_CASE(a_selector_that_stays_in_the_root_names_the_calls_that_it_s
   Root root("prod");
   root.add(root.call("db", module));
   const Project project = Project().add(root, module);
-  for (const Selector& selector : {outputs("*_password"), providers(), locals()})
+  for (const Selector& selector : {outputs("*_password"), variables(), locals()})
     BOOST_TEST(says(none(project, selector).message(), {"not searched", "module.db"}));
   BOOST_TEST(none(project, resources()).message().find("not searched") == std::string::npos);
 }

@@ -81,8 +81,7 @@ BOOST_AUTO_TEST_CASE(a_misspelled_block_type_cannot_tell) {
   const Document doc = with_type("aws_vpc");
   BOOST_TEST(none(doc, blocks("imports")).message() ==
              "cannot tell, because there is no block type \"imports\"; did you mean import?");
-  for (const std::string_view type :
-       {"import", "moved", "removed", "locals", "local", "run", "variables"})
+  for (const std::string_view type : {"import", "moved", "removed", "locals", "local"})
     BOOST_TEST(none(doc, blocks(type)), type);
 }
 

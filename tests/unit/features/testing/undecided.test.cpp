@@ -180,7 +180,7 @@ BOOST_AUTO_TEST_CASE(a_directory_includes_the_resources_of_its_local_modules) {
   BOOST_TEST(acl == "public");
   BOOST_TEST(none(path, resources("u")));
   BOOST_TEST(none(path, variables()));
-  BOOST_TEST(count_is(path, modules(), 2));
+  BOOST_TEST(count_is(path, modules(), 3));
   BOOST_TEST(count_is(*load_directory(path), resources().without_modules(), 1));
   BOOST_TEST(count_is(path / "main.tf", resources().without_modules(), 1));
 }

@@ -16,7 +16,8 @@
 /// document is linear in its size; later ones read only the blocks that they can select.
 ///
 /// In a directory, resources, data sources, ephemeral resources and actions are also selected in
-/// the local modules that it calls. A result that depends on any other module cannot tell.
+/// the local and installed modules that it calls. Module calls and providers are selected in its
+/// local modules. A result that depends on such a module cannot tell if its files are missing.
 namespace tfpp {
 
 namespace detail {

@@ -32,7 +32,7 @@ Verdict checks_clean(const ModuleFiles& files, const CheckOptions& options = {})
 ///     BOOST_TEST(has_diagnostic(doc, "undeclared-variable", "aws_instance.web"));
 ///     BOOST_TEST(has_diagnostic(load(text), "json-syntax"));
 ///
-/// @throws Error if `options` names an unknown rule.
+/// @throws Error if `rule` or `options` names an unknown rule.
 Verdict has_diagnostic(const Subject& subject, std::string_view rule,
                        std::string_view address = "*", const CheckOptions& options = {});
 /// Checks `files` together as one module.

@@ -5,6 +5,7 @@
 #include <tfpp/api/features/testing/expectation.hpp>
 #include <tfpp/blocks/resource.hpp>
 #include <tfpp/impl/base/access.hpp>
+#include <tfpp/impl/document/view/object_pattern.hpp>
 
 #include <concepts>
 #include <string>
@@ -19,8 +20,9 @@ namespace tfpp::testing {
 ///     none(doc, resources("aws_*.web*"), with("user_data"))
 ///
 /// A name is an address with or without its prefix (`data.aws_ami.x`, `aws_ami.x`), or just its
-/// first label (`aws_ami`). In each part, `*` matches any string and `?` matches one byte. A name
-/// has no module path: in a directory, it selects resources in every called module.
+/// first label (`aws_ami`). In each part, `*` matches any string and `?` matches one byte, so
+/// write `*.*legacy*` for a word in a resource's name. A name has no module path: in a directory,
+/// it selects in the called modules too.
 ///
 /// `none` and a count of 0 cannot tell if the name looks misspelled. A `*` before the type turns
 /// that off: `resources("*acme_rules")`.
@@ -28,17 +30,16 @@ class Selector {
  public:
   /// Selects the blocks that match `name`. Prefer functions such as `resources` and `blocks`.
   /// @param type the block type: `resource`, `moved`
-  /// @param root the address prefix: `data`, `var`
   /// @param noun the term used in messages
-  Selector(std::string_view type, std::string_view root, std::string_view noun,
-           std::string_view name);
+  Selector(std::string_view type, std::string_view noun, std::string_view name);
 
   /// Returns a selector for only those types whose schemas have this attribute or nested block.
   ///
   ///     all(doc, resources("aws_*").having("tags"), with("tags.Owner"))
   [[nodiscard]] Selector having(std::string_view attribute) const;
   /// Returns a selector for only the subject's own blocks, and not those of the modules that it
-  /// calls. Without it, a predicate cannot tell if it lacks the files of a called module.
+  /// calls. Without it, a predicate cannot tell if it lacks the files of a called module,
+  /// unless it is about an exact address that the subject declares.
   ///
   ///     all(doc, resources("aws_*").without_modules(), with("tags.Owner"))
   [[nodiscard]] Selector without_modules() const;
@@ -67,32 +68,32 @@ class Selector {
   [[nodiscard]] const std::string& attribute() const noexcept TFPP_LIFETIMEBOUND {
     return attribute_;
   }
+  [[nodiscard]] const detail::ObjectPattern& pattern() const noexcept TFPP_LIFETIMEBOUND {
+    return pattern_;
+  }
   /// Returns the patterns for the labels.
   [[nodiscard]] const std::vector<std::string>& parts() const noexcept TFPP_LIFETIMEBOUND {
-    return parts_;
+    return pattern_.parts();
   }
   /// Returns whether it selects a block of its type with these labels.
   [[nodiscard]] bool selects(const std::vector<std::string_view>& labels) const;
   /// Returns whether it selects a resource or module call. `kind` is a resource's type.
   [[nodiscard]] bool selects(std::string_view block_type, std::string_view kind,
                              std::string_view name) const;
-  /// Returns whether it selects in called modules too.
-  [[nodiscard]] bool enters_modules() const noexcept {
-    return !skips_modules_ && grammar::has_word("resource data ephemeral action", type_);
-  }
   /// Returns whether it comes from `without_modules`.
   [[nodiscard]] bool skips_modules() const noexcept { return skips_modules_; }
   /// Returns the block type, such as `resource`.
-  [[nodiscard]] const std::string& block_type() const noexcept TFPP_LIFETIMEBOUND { return type_; }
+  [[nodiscard]] const std::string& block_type() const noexcept TFPP_LIFETIMEBOUND {
+    return pattern_.type();
+  }
   /// Returns why it can never select anything, or an empty string.
   [[nodiscard]] std::string problem() const;
   /// Returns the name without its address prefix.
   [[nodiscard]] std::string wanted() const;
 
-  std::string type_;
+  detail::ObjectPattern pattern_;
   std::string noun_;
   std::string name_;
-  std::vector<std::string> parts_{};
   std::string attribute_{};
   std::vector<Expectation> conditions_{};
   bool skips_modules_ = false;
@@ -105,7 +106,7 @@ class Selector {
 ///
 ///     resources("aws_instance.web*")
 [[nodiscard]] inline Selector resources(std::string_view name = "*") {
-  return {"resource", "resource", "resource", name};
+  return {"resource", "resource", name};
 }
 /// Selects the resources of a generated class, by name.
 ///
@@ -118,7 +119,7 @@ template <detail::GeneratedFrom<Resource> B>
 ///
 ///     data_sources("aws_ami")
 [[nodiscard]] inline Selector data_sources(std::string_view name = "*") {
-  return {"data", "data", "data source", name};
+  return {"data", "data source", name};
 }
 /// Selects the data sources of a generated class, by name.
 template <detail::GeneratedFrom<Data> B>
@@ -129,7 +130,7 @@ template <detail::GeneratedFrom<Data> B>
 ///
 ///     ephemerals("random_password.db")
 [[nodiscard]] inline Selector ephemerals(std::string_view name = "*") {
-  return {"ephemeral", "ephemeral", "ephemeral resource", name};
+  return {"ephemeral", "ephemeral resource", name};
 }
 /// Selects the ephemeral resources of a generated class, by name.
 template <detail::GeneratedFrom<Ephemeral> B>
@@ -140,31 +141,32 @@ template <detail::GeneratedFrom<Ephemeral> B>
 ///
 ///     all(doc, variables(), with("description"))
 [[nodiscard]] inline Selector variables(std::string_view name = "*") {
-  return {"variable", "var", "variable", name};
+  return {"variable", "variable", name};
 }
 /// Selects outputs by name.
 ///
 ///     all(doc, outputs("*_password"), with("sensitive", true))
 [[nodiscard]] inline Selector outputs(std::string_view name = "*") {
-  return {"output", "output", "output", name};
+  return {"output", "output", name};
 }
 /// Selects module calls by name.
 ///
 ///     has(doc, modules("vpc"), with("source", "./vpc"))
 [[nodiscard]] inline Selector modules(std::string_view name = "*") {
-  return {"module", "module", "module", name};
+  return {"module", "module", name};
 }
-/// Selects provider configurations: `aws` for any alias, `aws.west` for one alias.
+/// Selects provider configurations: `aws` for any alias, `aws.west` for one alias, and
+/// `provider.aws` for the default configuration.
 ///
 ///     has(doc, providers("aws.west"), with("region", "us-west-2"))
 [[nodiscard]] inline Selector providers(std::string_view name = "*") {
-  return {"provider", "provider", "provider configuration", name};
+  return {"provider", "provider configuration", name};
 }
 /// Selects local values. Paths start inside the value; the empty path is the value itself.
 ///
 ///     has(doc, locals("tags"), with("Owner", "ops"))
 [[nodiscard]] inline Selector locals(std::string_view name = "*") {
-  return {"local", "local", "local value", name};
+  return {"local", "local value", name};
 }
 /// Selects blocks of any type.
 ///

@@ -17,7 +17,7 @@ namespace tfpp {
 
 namespace detail {
 class HeldSubject;
-class SubjectSearch;
+class SearchedModules;
 struct ModuleTrees;
 }  // namespace detail
 
@@ -79,7 +79,7 @@ class Subject {
 
  private:
   friend struct detail::Access;
-  friend class detail::SubjectSearch;
+  friend class detail::SearchedModules;
 
   /// Returns the directory, or null if the subject is a document or a file.
   [[nodiscard]] const LoadedDirectory* directory() const noexcept { return directory_; }

@@ -3,35 +3,45 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/similar_names.hpp>
+#include <tfpp/impl/base/text/misspelling.hpp>
 #include <tfpp/impl/document/model/placement.hpp>
 #include <tfpp/impl/document/view/block_finder.hpp>
 #include <tfpp/impl/document/view/block_walk.hpp>
-#include <tfpp/impl/document/view/label_pattern.hpp>
 
 namespace tfpp::detail {
 
-/// Returns the blocks for which `matches(block)` is true.
-template <class Matches>
-std::vector<BlockView> blocks_where(const Document& document, const Matches& matches) {
+inline std::vector<BlockView> matching_blocks(const Document& document,
+                                              const ObjectPattern& pattern) {
   std::vector<BlockView> out;
   const TapeShare owner = tape_of(document).share();
-  for (const BlockTree::Entry& entry : tree_of(document).entries()) {
-    const BlockRef block = block_of(document, entry);
-    if (matches(block)) out.emplace_back(block, owner);
-  }
+  for (const NamedObject& one : BlockFinder(document).find_all(pattern))
+    out.emplace_back(one.block, owner);
   return out;
+}
+
+/// Throws `Error` unless a file can have blocks of this type. A loop over the files of a directory
+/// may ask for a type of another kind of file, but `variables` in a module is a slip.
+inline void require_block_type(const Document& document, std::string_view type) {
+  const grammar::BlockType& file = *file_row(document.kind()).row;
+  if (grammar::find_block(file, type) != nullptr) return;
+  SimilarNames similar(type);
+  for (const grammar::NestedBlock& own : file.blocks) similar.consider(own.type->name);
+  if (find_top_level(type) != nullptr && !is_plural_of(type, similar.best())) return;
+  const std::string_view meant =
+      root_kind(type) == AddressKind::variable ? grammar::variable_block.name : similar.best();
+  if (!meant.empty()) fail({type, " is not a block type; did you mean ", meant, "?"});
+  fail({type, " is not a top-level block type; for a resource type, call resources(\"", type,
+        "\") or data_sources, and for a nested block, call blocks on the block that has it"});
 }
 
 TFPP_INLINE std::vector<BlockView> blocks_of(const Document& document,
                                              const grammar::BlockType& row, std::string_view first,
                                              std::string_view second) {
-  const std::vector<std::string> parts =
-      checked_patterns(row, second == "*" ? std::string(first) : joined({first, ".", second}));
-  return blocks_where(document, [&](BlockRef block) {
-    // Test files have provider blocks of their own.
-    return (block.row() == row || (row == grammar::provider_block && block.type() == row.name)) &&
-           ((first == "*" && second == "*") || labels_match(parts, names_of(BlockView(block))));
-  });
+  const std::string text = second == "*" ? std::string(first) : joined({first, ".", second});
+  const ObjectPattern pattern(row.name, text);
+  pattern.require_valid(text);
+  return matching_blocks(document, pattern);
 }
 
 TFPP_INLINE std::vector<BlockView> all_blocks_of(const Document& document) {
@@ -44,12 +54,11 @@ TFPP_INLINE std::vector<BlockView> all_blocks_of(const Document& document) {
 }
 
 TFPP_INLINE std::vector<BlockView> blocks_of_type(const Document& document, std::string_view type) {
-  const bool is_unknown = find_top_level(type) == nullptr;
-  return blocks_where(document, [&](BlockRef block) {
-    if (is_unknown && block.label_count() == 2 && block.label(0) == type)
-      fail({type, " is not a block type; call resources(\"", type, "\") or data_sources"});
-    return block.type() == type;
-  });
+  std::vector<BlockView> found;
+  if (!type.empty() && type != local_value_type)
+    found = matching_blocks(document, ObjectPattern(type));
+  if (found.empty()) require_block_type(document, type);
+  return found;
 }
 
 TFPP_INLINE std::vector<ArgumentView> local_values_of(const Document& document) {
@@ -67,13 +76,12 @@ TFPP_INLINE ValueReader local_value_of(const Document& document, std::string_vie
 
 TFPP_INLINE BlockView find_by_address(const Document& document, std::string_view address) {
   const BlockFinder finder(document);
-  return finder.view(finder.find(BlockAddress::parse(address)));
+  return finder.view(finder.find_all(BlockAddress::parse(address)));
 }
 
 TFPP_INLINE BlockView block_at_address(const Document& document, std::string_view address) {
-  BlockView block = find_by_address(document, address);
-  if (!block) BlockFinder(document).fail_missing(address);
-  return block;
+  const BlockFinder finder(document);
+  return finder.view(finder.require(address));
 }
 
 TFPP_INLINE std::vector<BlockReference> all_references_of(const Document& document) {

@@ -59,6 +59,9 @@ inline std::string_view alias_of(BlockRef block) noexcept {
   return argument_text_of(block, grammar::provider_block.identity);
 }
 
+/// Returns the labels of `block`, and then the alias of a provider configuration.
+std::vector<std::string_view> names_of(BlockRef block);
+
 /// Returns the `BlockAddress::identity` of a block.
 std::string identity_of(const grammar::BlockType& row, Items items);
 

@@ -34,6 +34,13 @@ TFPP_INLINE std::string_view argument_text_of(BlockRef block, std::string_view n
   return scalar_text(block.items().value(name));
 }
 
+TFPP_INLINE std::vector<std::string_view> names_of(BlockRef block) {
+  std::vector<std::string_view> names;
+  for (const ValueRef label : block.labels()) names.push_back(label.text());
+  if (block.type() == grammar::provider_block.name) names.push_back(alias_of(block));
+  return names;
+}
+
 /// Returns a reference in canonical form, or an empty string if it does not parse.
 inline std::string canonical_reference(std::string_view reference) {
   // Most references consist only of names and dots, and need no parsing.

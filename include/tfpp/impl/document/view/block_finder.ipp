@@ -1,14 +1,116 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/document/view/block_finder.hpp>
+#include <tfpp/impl/document/view/combined_block.hpp>
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
 namespace tfpp::detail {
+
+TFPP_INLINE NamedObjects BlockFinder::find_all(const BlockAddress& address) const {
+  const std::uint32_t first = find(address);
+  if (first == BlockTree::none) return {};
+  const BlockRef found = block(first);
+  if (address.local) return {{first, found, found.items().argument(*address.local)}};
+  NamedObjects out{{first, found}};
+  for (std::uint32_t at = tree_.entry(first).next; at != BlockTree::none;
+       at = tree_.entry(at).next) {
+    const NamedObject other{at, block(at)};
+    if (other.address() == out.front().address()) {
+      out.push_back(other);
+    } else if (address.identity != identity_of(found.row(), found.items())) {
+      fail({"there are several ", address.type, " blocks; name one, such as ",
+            out.front().address(), ", or list them with blocks(\"", address.type, "\")"});
+    }
+  }
+  return out;
+}
+
+TFPP_INLINE NamedObjects BlockFinder::require(std::string_view address) const {
+  NamedObjects found = find_all(BlockAddress::parse(address));
+  if (found.empty()) fail_missing(address);
+  return found;
+}
+
+TFPP_INLINE NamedObjects BlockFinder::find_all(const ObjectPattern& pattern) const {
+  NamedObjects out;
+  if (pattern.type().empty() || pattern.type() == local_value_type) append_locals(out, pattern);
+  if (pattern.type() == local_value_type || document_.empty()) return out;
+  std::uint32_t at = pattern.type().empty() ? 0 : child(0, pattern.type());
+  for (const std::string& part : pattern.parts()) {
+    // Below a group that has entries, the tree does not distinguish labels.
+    if (at == 0 || at == BlockTree::none || tree_.group(at).first_entry != BlockTree::none ||
+        has_glob_wildcards(part))
+      break;
+    at = child(at, part);
+  }
+  if (at != BlockTree::none) append_matches(out, at, pattern);
+  const auto is_before = [](const NamedObject& a, const NamedObject& b) {
+    return a.entry != b.entry ? a.entry < b.entry : a.local < b.local;
+  };
+  std::ranges::sort(out, is_before);
+  return out;
+}
+
+TFPP_INLINE NamedObjects BlockFinder::find_declared(const ObjectPattern& pattern) const {
+  NamedObjects out = find_all(pattern);
+  if (pattern.type() != grammar::data_block.name) return out;
+  for (const NamedObject& check : find_all(ObjectPattern(grammar::check_block.name))) {
+    for (const BlockRef nested : check.block.items().blocks())
+      if (nested.row() == grammar::scoped_data_block && pattern.matches(nested))
+        out.push_back({check.entry, nested});
+  }
+  return out;
+}
+
+TFPP_INLINE void BlockFinder::append_matches(NamedObjects& out, std::uint32_t at,
+                                             const ObjectPattern& pattern) const {
+  const BlockTree::Group& group = tree_.group(at);
+  for (std::uint32_t one = group.first_entry; one != BlockTree::none; one = tree_.entry(one).next) {
+    // A pattern for any type gets the local values instead of their block.
+    if (pattern.type().empty() && block(one).row() == grammar::locals_block) return;
+    if (pattern.matches(block(one))) out.push_back({one, block(one)});
+  }
+  for (std::uint32_t below = group.first_child; below != BlockTree::none;
+       below = tree_.group(below).next_sibling)
+    append_matches(out, below, pattern);
+}
+
+TFPP_INLINE void BlockFinder::append_locals(NamedObjects& out, const ObjectPattern& pattern) const {
+  if (pattern.is_address()) {
+    out = find_all(BlockAddress::of_local(pattern.parts().front()));
+    return;
+  }
+  for (NamedObject one : find_all(ObjectPattern(grammar::locals_block.name))) {
+    for (const ArgumentRef local : one.block.items().arguments()) {
+      one.local = local;
+      if (pattern.matches_address(one.address())) out.push_back(one);
+    }
+  }
+}
+
+TFPP_INLINE BlockView BlockFinder::view(const NamedObjects& objects) const {
+  if (objects.empty()) return {};
+  const NamedObject& first = objects.front();
+  for (Items rest = first.local ? first.block.items() : Items(); !rest.empty();) {
+    const CommentedItem next = take_item(rest);
+    if (next.item != first.local) continue;
+    const BlockView alone = BodyStore::copy_of(first.block.row(), first.block, next.items);
+    return Access::make<BlockView>(alone, Access::items(alone).argument(first.local.name()));
+  }
+  // Other blocks share an address only by mistake, and a diagnostic must still lead to one of them.
+  if (objects.size() == 1 || !first.block.row().merges)
+    return BlockView(first.block, tape_of(document_).share());
+  std::vector<BlockRef> blocks;
+  for (const NamedObject& one : objects) blocks.push_back(one.block);
+  return combined_block(blocks);
+}
 
 TFPP_INLINE std::uint32_t BlockFinder::find(const BlockAddress& address) const {
   if (address.local) return find_local(*address.local);
@@ -39,18 +141,9 @@ TFPP_INLINE std::uint32_t BlockFinder::find_local(std::string_view name) const {
 TFPP_INLINE void BlockFinder::fail_missing(std::string_view address) const {
   std::string hint;
   SimilarNames similar(address);
-  const auto consider = [&](const BlockAddress& candidate) {
-    const std::string spelled = candidate.text();
+  for (const NamedObject& one : find_all(ObjectPattern::of_any_type("*"))) {
+    const std::string spelled = one.address();
     if (similar.consider(spelled)) hint = joined({"; did you mean ", spelled, "?"});
-  };
-  for (const BlockTree::Entry& entry : tree_.entries()) {
-    const BlockRef node = block_of(document_, entry);
-    if (node.row() != grammar::locals_block) {
-      consider(BlockAddress::of(node));
-      continue;
-    }
-    for (const ArgumentView& local : BlockView(node).arguments())
-      consider(BlockAddress::of_local(local.name));
   }
   fail({"there is no ", address, " in the document", hint});
 }

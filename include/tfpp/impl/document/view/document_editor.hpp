@@ -20,15 +20,6 @@ class DocumentEditor {
  public:
   explicit DocumentEditor(Document& document) noexcept : document_(document) {}
 
-  /// Returns the tree entry of the block at `address`.
-  /// @throws Error if there is no such block.
-  [[nodiscard]] std::uint32_t entry_at(std::string_view address) const {
-    const BlockFinder finder(document_);
-    const std::uint32_t entry = finder.find(BlockAddress::parse(address));
-    if (entry == BlockTree::none) finder.fail_missing(address);
-    return entry;
-  }
-
   /// Returns the entry of the block with this `serial` number, or `BlockTree::none` if it is gone.
   [[nodiscard]] std::uint32_t entry_of(std::size_t serial) const {
     const auto& entries = tree_of(document_).entries();

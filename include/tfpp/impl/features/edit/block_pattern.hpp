@@ -1,15 +1,17 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/api/document/view/block_view.hpp>
 #include <tfpp/blocks/module.hpp>
 #include <tfpp/blocks/output.hpp>
 #include <tfpp/blocks/provider.hpp>
 #include <tfpp/blocks/resource.hpp>
 #include <tfpp/blocks/variable.hpp>
+#include <tfpp/document.hpp>
 
 #include <concepts>
+#include <cstddef>
 #include <string_view>
+#include <vector>
 
 /// Selects the blocks for `Document::for_each`.
 namespace tfpp::detail {
@@ -25,25 +27,33 @@ consteval const grammar::BlockType* row_of_class() {
   return &grammar::provider_block;
 }
 
-/// Returns whether the source of `call` names the same module as `source`. It may be reached from
-/// another folder, or be another revision.
-bool calls_module(const BlockView& call, std::string_view source);
+/// Blocks of one document, by `BlockTree::Entry::serial`.
+using Serials = std::vector<std::size_t>;
 
-template <class B>
-bool is_of_class(const BlockView& block, [[maybe_unused]] std::string_view pattern) {
-  static_assert(std::derived_from<B, Provider> || row_of_class<B>()->name != "provider",
-                "for_each visits resources, data sources, ephemeral resources, modules, variables, "
-                "outputs or providers: write for_each<Resource>(...)");
-  if constexpr (requires { B::tfpp_type; } && !std::derived_from<B, Module>) {
-    if (block.label(0) != B::tfpp_type) return false;
+/// The class and the pattern in a call of `for_each`.
+struct VisitedBlocks {
+  const grammar::BlockType* row = nullptr;
+  std::string_view pattern{};
+  /// The first label or the module source that a generated class stands for.
+  std::string_view type{};
+  std::string_view source{};
+
+  template <class B>
+  static VisitedBlocks of(std::string_view pattern) {
+    static_assert(std::derived_from<B, Provider> || row_of_class<B>()->name != "provider",
+                  "for_each visits resources, data sources, ephemeral resources, modules, "
+                  "variables, outputs or providers: write for_each<Resource>(...)");
+    VisitedBlocks out{row_of_class<B>(), pattern};
+    if constexpr (requires { B::tfpp_type; } && !std::derived_from<B, Module>)
+      out.type = B::tfpp_type;
+    if constexpr (requires { B::tfpp_source; }) out.source = B::tfpp_source;
+    return out;
   }
-  if constexpr (requires { B::tfpp_source; }) {
-    if (pattern.substr(pattern.find('.') + 1) != block.label(0) &&
-        !calls_module(block, B::tfpp_source))
-      return false;
-  }
-  return row_of_class<B>() == block.row();
-}
+
+  /// Returns the matching blocks of each document.
+  /// @throws Error if the pattern is invalid, or matches nothing because of an evident mistake.
+  [[nodiscard]] std::vector<Serials> in(const std::vector<const Document*>& documents) const;
+};
 
 }  // namespace tfpp::detail
 

@@ -7,23 +7,20 @@
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/tape/loaded_file.hpp>
 #include <tfpp/impl/document/view/document_editor.hpp>
-#include <tfpp/impl/document/view/label_pattern.hpp>
 #include <tfpp/impl/features/edit/data_source_locals.hpp>
-#include <tfpp/impl/features/edit/filter.hpp>
 #include <tfpp/impl/features/edit/rename.hpp>
+#include <tfpp/impl/features/edit/replaced_items.hpp>
 #include <tfpp/impl/features/edit/spread_settings.hpp>
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
 namespace tfpp {
 namespace detail {
-
-/// Blocks of one document, by `BlockTree::Entry::serial`.
-using Serials = std::vector<std::size_t>;
 
 /// Returns a view of a block, which is absent if the block has been erased.
 inline BlockView view_by_serial(Document& document, std::size_t serial) {
@@ -55,18 +52,25 @@ inline BodyStore edited(const BlockView& block, BlockEdit edit) {
   }
 }
 
-/// Erases the block or local value at `address`, and nothing else.
-inline void erase_only(Document& document, std::string_view address) {
-  DocumentEditor editor(document);
-  const std::uint32_t entry = editor.entry_at(address);
-  if (const auto local = BlockAddress::parse(address).local) {
-    BodyStore locals = Access::store(BlockView(editor.block(entry)));
-    locals.erase(*local);
-    if (!locals.items().empty()) return editor.replace(entry, locals);
-  }
-  editor.rebuild([&](BlockRef, std::uint32_t id, Tape&) {
-    return id == entry ? DocumentEditor::Fate::dropped : DocumentEditor::Fate::kept;
+/// Drops the blocks of these entries, which are in ascending order.
+inline void drop_blocks(Document& document, const std::vector<std::uint32_t>& entries) {
+  DocumentEditor(document).rebuild([&](BlockRef, std::uint32_t entry, Tape&) {
+    return std::ranges::binary_search(entries, entry) ? DocumentEditor::Fate::dropped
+                                                      : DocumentEditor::Fate::kept;
   });
+}
+
+/// Erases the blocks or the local value at `address`, and nothing else.
+inline void erase_only(Document& document, std::string_view address) {
+  std::vector<std::uint32_t> entries;
+  for (const NamedObject& one : BlockFinder(document).require(address)) {
+    entries.push_back(one.entry);
+    if (!one.local) continue;
+    BodyStore locals = BodyStore::copy_of(one.block);
+    locals.erase(Name(one.local.name()));
+    if (!locals.items().empty()) return DocumentEditor(document).replace(one.entry, locals);
+  }
+  drop_blocks(document, entries);
 }
 
 /// Erases the added local values that are unused, and are orphaned or among `released`.
@@ -87,13 +91,6 @@ inline void replace_block(Document& document, std::uint32_t entry, const BodySto
   if (uses_orphan) erase_added_locals(document, {});
 }
 
-/// Returns a `locals` block that has only the local value at `address`.
-inline Locals single_local(const Document& document, std::string_view address) {
-  const std::string name = *BlockAddress::parse(address).local;
-  const auto is_wanted = [&](ItemRef item) { return item.as_argument() && item.name() == name; };
-  return typed_block<Locals>(with_items(Access::store(document.at(address)), is_wanted));
-}
-
 /// Throws `Error` if `to` gives another value to a local value that the block at `address` reads.
 inline void require_same_value(const std::string& local, const Document& from,
                                std::string_view address, const Document& to) {
@@ -104,133 +101,145 @@ inline void require_same_value(const std::string& local, const Document& from,
         block_place(node_of(to.at(local))), "; rename one of the two local values first"});
 }
 
+/// A block of which a callback is editing a copy.
+class OpenEdit {
+ public:
+  OpenEdit(Document& document, std::size_t serial)
+      : document_(document),
+        serial_(serial),
+        before_(view_by_serial(document, serial)),
+        first_event_(Checkpoint::innermost(document)->events().size()) {}
+
+  /// Returns the block as it was, which is absent if it had been erased.
+  [[nodiscard]] const BlockView& before() const noexcept { return before_; }
+
+  /// Returns what `edit` makes of `shown`, which stands for the block.
+  [[nodiscard]] BodyStore run(BlockEdit edit, const BlockView& shown, const Watch& watch) const {
+    BodyStore block = edited(shown, edit);
+    require_open(watch, "document");
+    if (!block.is_block()) reject(" was moved from during edit(); copy the block instead");
+    if (!same_labels(node_of(before_), block.node())) {
+      reject(
+          " changed its type or labels during edit(); use rename() to rename a block, or erase() "
+          "and add() to replace it");
+    }
+    return block;
+  }
+
+  /// Stores `block`, unless that would lose a change that the callback has made to the document.
+  void finish(const BodyStore& block) const {
+    const DocumentEditor editor(document_);
+    const std::uint32_t entry = editor.entry_of(serial_);
+    if (entry != BlockTree::none && editor.block(entry).is_copy_of(node_of(before_))) {
+      const std::string former =
+          former_name_in(block, Checkpoint::innermost(document_)->events(), first_event_);
+      if (!former.empty() && !block.node().is_copy_of(node_of(before_))) {
+        reject(joined({" refers to ", former,
+                       ", which was renamed while a callback was editing the block; rename after "
+                       "the edit has returned, or refer to the new name"}));
+      }
+      replace_block(document_, entry, block);
+    } else if (!block.node().is_copy_of(Access::store(before_).node())) {
+      reject(joined({entry == BlockTree::none ? " was erased from" : " was changed in",
+                     " the document while a callback was editing it, so one of the two changes "
+                     "would be lost; make the other change after the edit has returned"}));
+    }
+  }
+
+ private:
+  [[noreturn]] void reject(std::string_view why) const {
+    fail({describe_with_place(node_of(before_)), why});
+  }
+
+  Document& document_;
+  std::size_t serial_;
+  BlockView before_;
+  std::size_t first_event_;
+};
+
 /// Returns false if the block has been erased before its turn.
 inline bool edit_by_serial(Document& document, const Watch& watch, std::size_t serial,
                            BlockEdit edit) {
   require_open(watch, "document");
-  const BlockView before = view_by_serial(document, serial);
-  if (!before) return false;
-  const Checkpoint& checkpoint = *Checkpoint::innermost(document);
-  const std::size_t first_event = checkpoint.events().size();
-  const BodyStore block = edited(before, edit);
-  require_open(watch, "document");
-  const auto reject = [&](std::string_view why) {
-    fail({describe_with_place(node_of(before)), why});
-  };
-  if (!block.is_block()) reject(" was moved from during edit(); copy the block instead");
-  if (!same_labels(node_of(before), block.node())) {
-    reject(
-        " changed its type or labels during edit(); use rename() to rename a block, or erase() and "
-        "add() to replace it");
-  }
-  const DocumentEditor editor(document);
-  const std::uint32_t entry = editor.entry_of(serial);
-  if (entry != BlockTree::none && editor.block(entry).is_copy_of(node_of(before))) {
-    const std::string former = former_name_in(block, checkpoint.events(), first_event);
-    if (!former.empty() && !block.node().is_copy_of(node_of(before))) {
-      reject(joined({" refers to ", former,
-                     ", which was renamed while a callback was editing the block; rename after the "
-                     "edit has returned, or refer to the new name"}));
-    }
-    replace_block(document, entry, block);
-  } else if (!block.node().is_copy_of(Access::store(before).node())) {
-    reject(joined({entry == BlockTree::none ? " was erased from" : " was changed in",
-                   " the document while a callback was editing it, so one of the two changes would "
-                   "be lost; make the other change after the edit has returned"}));
-  }
-  return true;
+  const OpenEdit open(document, serial);
+  if (open.before()) open.finish(open.run(edit, open.before(), watch));
+  return open.before().exists();
 }
 
-/// Calls `edit` once, inside an edit of each of the first `count` blocks, and returns its result.
-inline BodyStore edit_settings(Document& document, const Watch& watch,
-                               const SpreadSettings& settings, std::size_t count, BlockEdit edit) {
-  if (count == 0) {
-    const BodyStore all = settings.combined();
-    return edit(BlockView(all));
-  }
-  BodyStore result;
-  edit_by_serial(document, watch, settings.serial(count - 1), [&](const BlockView&) {
-    result = edit_settings(document, watch, settings, count - 1, edit);
-    return settings.share_of(result, count - 1);
-  });
-  return result;
-}
-
-inline Serials matching_serials(const Document& document, BlockCondition is_wanted,
-                                std::string_view pattern) {
-  Serials serials;
-  std::vector<std::string> parts;
-  for (const BlockTree::Entry& entry : tree_of(document).entries()) {
-    const BlockView block(block_of(document, entry));
-    if (!is_wanted(block)) continue;
-    if (parts.empty()) parts = checked_patterns(block.row(), pattern);
-    if (labels_match(parts, names_of(block))) serials.push_back(entry.serial);
-  }
-  return serials;
+/// Calls `edit` once for all the blocks of `settings`.
+inline void edit_settings(Document& document, const Watch& watch, const SpreadSettings& settings,
+                          BlockEdit edit) {
+  std::vector<OpenEdit> open;
+  open.reserve(settings.size());
+  for (std::size_t i = 0; i < settings.size(); ++i) open.emplace_back(document, settings.serial(i));
+  const std::vector<BodyStore> shares =
+      settings.shares_of(open.front().run(edit, settings.combined(), watch));
+  for (std::size_t i = 0; i < settings.size(); ++i) open[i].finish(shares[i]);
 }
 
 TFPP_INLINE void edit_at(Document& document, std::string_view address, BlockEdit edit) {
   DocumentAccess::check_changeable(document);
-  const std::uint32_t entry = DocumentEditor(document).entry_at(address);
+  const NamedObjects objects = BlockFinder(document).require(address);
   Checkpoint::change_or_restore(document, [&](const Watch& watch) {
-    const BlockTree::Entry first = tree_of(document).entry(entry);
-    if (first.next != BlockTree::none &&
-        block_of(document, first).row() == grammar::terraform_block) {
-      const SpreadSettings settings(document, entry);
-      edit_settings(document, watch, settings, settings.size(), edit);
+    if (objects.size() > 1 && objects.front().block.row().merges) {
+      edit_settings(document, watch, SpreadSettings(document, objects), edit);
     } else {
-      edit_by_serial(document, watch, first.serial, edit);
+      edit_by_serial(document, watch, tree_of(document).entry(objects.front().entry).serial, edit);
     }
   });
 }
 
-TFPP_INLINE std::size_t edit_each(Document& document, BlockCondition is_wanted,
-                                  std::string_view pattern, BlockEdit edit) {
+TFPP_INLINE std::size_t edit_each(Document& document, const VisitedBlocks& visited,
+                                  BlockEdit edit) {
   DocumentAccess::check_changeable(document);
+  const std::vector<Serials> matches = visited.in({&document});
   return Checkpoint::change_or_restore(document, [&](const Watch& watch) {
     std::size_t count = 0;
-    for (const std::size_t serial : matching_serials(document, is_wanted, pattern))
+    for (const std::size_t serial : matches.front())
       if (edit_by_serial(document, watch, serial, edit)) ++count;
     return count;
   });
 }
 
-TFPP_INLINE std::size_t edit_each(EditedModules& modules, BlockCondition is_wanted,
-                                  std::string_view pattern, BlockEdit edit) {
-  std::vector<std::pair<EditedFile*, Serials>> matches;
-  for (std::vector<EditedFile>& files : modules) {
-    for (EditedFile& file : files) {
-      Serials serials = matching_serials(file.document, is_wanted, pattern);
-      if (serials.empty()) continue;
-      if (file.is_override) {
-        fail({"cannot edit the blocks of a directory whose override file ", file.name,
-              " has a matching block, because one would undo the edit of the other; call for_each "
-              "on document(name) for each file"});
-      }
-      file.has_changed = true;
-      matches.emplace_back(&file, std::move(serials));
+/// Edits the blocks of one file of a directory, and returns their number.
+inline std::size_t edit_in_file(EditedFile& file, const Serials& serials, BlockEdit edit) {
+  Serials missed;
+  for (const std::size_t serial : serials)
+    if (!edit_by_serial(file.document, file.watch, serial, edit)) missed.push_back(serial);
+  if (missed.empty()) return serials.size();
+  for (const Checkpoint::Event& event : Checkpoint::innermost(file.document)->events()) {
+    if (!event.moved || !std::ranges::binary_search(missed, *event.moved)) continue;
+    fail({"a block of ", file.name,
+          " was moved to another file before for_each had edited it; move it after for_each has "
+          "returned"});
+  }
+  return serials.size() - missed.size();
+}
+
+TFPP_INLINE std::size_t edit_each(EditedModules& modules, const VisitedBlocks& visited,
+                                  BlockEdit edit) {
+  std::vector<EditedFile*> files;
+  std::vector<const Document*> documents;
+  for (std::vector<EditedFile>& module : modules)
+    for (EditedFile& file : module) documents.push_back(&files.emplace_back(&file)->document);
+  const std::vector<Serials> matches = visited.in(documents);
+  for (std::size_t i = 0; i < files.size(); ++i) {
+    if (matches[i].empty()) continue;
+    if (files[i]->is_override) {
+      fail({"cannot edit the blocks of a directory whose override file ", files[i]->name,
+            " has a matching block, because one would undo the edit of the other; call for_each "
+            "on document(name) for each file"});
     }
+    files[i]->has_changed = true;
   }
   std::size_t count = 0;
-  for (const auto& [file, serials] : matches) {
-    Serials missed;
-    for (const std::size_t serial : serials)
-      if (!edit_by_serial(file->document, file->watch, serial, edit)) missed.push_back(serial);
-    count += serials.size() - missed.size();
-    if (missed.empty()) continue;
-    for (const Checkpoint::Event& event : Checkpoint::innermost(file->document)->events()) {
-      if (!event.moved || !std::ranges::binary_search(missed, *event.moved)) continue;
-      fail({"a block of ", file->name,
-            " was moved to another file before for_each had edited it; move it after for_each has "
-            "returned"});
-    }
-  }
+  for (std::size_t i = 0; i < files.size(); ++i) count += edit_in_file(*files[i], matches[i], edit);
   return count;
 }
 
 TFPP_INLINE void erase_at(Document& document, std::string_view address) {
   DocumentAccess::check_changeable(document);
-  const BlockRef block = block_of(document, DocumentEditor(document).entry_at(address));
+  const BlockRef block = BlockFinder(document).require(address).front().block;
   const BlockAddress erased = BlockAddress::parse(address);
   const AddressTexts released = DataSourceLocals(document).named_after(block, erased);
   const AddressTexts resources{erased.text()};
@@ -283,17 +292,47 @@ TFPP_INLINE void rename_in(Document& document, std::string_view from, std::strin
     rename_in(document, before, after, {});
 }
 
+/// Replaces the settings or local values that `block` has, and returns whether there were any.
+inline bool replace_items(Document& document, const BodyStore& block) {
+  const BlockFinder finder(document);
+  ReplacedItems replaced(block.items());
+  std::set<std::uint32_t> entries;
+  if (block.row() == grammar::locals_block) {
+    for (const ArgumentRef local : block.items().arguments())
+      entries.insert(finder.find_local(local.name()));
+    entries.erase(BlockTree::none);
+  } else {
+    for (const NamedObject& one : finder.find_all(BlockAddress::of(block.node())))
+      if (replaced.affects(one.block.items())) entries.insert(one.entry);
+  }
+  if (entries.empty()) return false;
+  Checkpoint::change_or_restore(document, [&](const Watch&) {
+    std::vector<std::uint32_t> emptied;
+    for (const std::uint32_t entry : entries) {
+      const BodyStore old = BodyStore::copy_of(finder.block(entry));
+      Tape items;
+      replaced.append(items, old.items(), entry == *entries.rbegin());
+      DocumentEditor(document).replace(entry, old.with_items(items.items()));
+      if (items.items().empty()) emptied.push_back(entry);
+    }
+    if (!emptied.empty()) drop_blocks(document, emptied);
+  });
+  return true;
+}
+
 TFPP_INLINE bool replace_namesake(Document& document, const BodyStore& block) {
   DocumentAccess::check_changeable(document);
+  const grammar::BlockType& row = top_level_row(document.kind(), block);
+  if (row.merges) return replace_items(document, block);
+  const BlockAddress address = BlockAddress::of(block.node(), block.items());
   using grammar::Uniqueness;
-  const Uniqueness uniqueness = top_level_row(document.kind(), block).uniqueness;
-  if (uniqueness != Uniqueness::labels && uniqueness != Uniqueness::labels_and_identity)
-    return false;
-  const std::uint32_t entry =
-      BlockFinder(document).find(BlockAddress::parse(block.view().address()));
-  if (entry == BlockTree::none) return false;
-  replace_block(document, entry, block);
-  return true;
+  // Several `import` blocks with `for_each` may have the same `to`.
+  const bool is_unique = row.uniqueness == Uniqueness::labels ||
+                         row.uniqueness == Uniqueness::labels_and_identity ||
+                         (!address.identity.empty() && !block.items().argument(row.multiplied_by));
+  const std::uint32_t entry = is_unique ? BlockFinder(document).find(address) : BlockTree::none;
+  if (entry != BlockTree::none) replace_block(document, entry, block);
+  return entry != BlockTree::none;
 }
 
 }  // namespace detail
@@ -309,12 +348,12 @@ TFPP_INLINE void move_block(Document& from, std::string_view address, Document& 
   const detail::DataSourceLocals added(from);
   detail::AddressTexts locals;
   if (detail::BlockAddress::parse(address).local) {
-    to.add(detail::single_local(from, address));
+    to.add(block.copy<Locals>());
   } else {
     locals = added.used_by(detail::node_of(block));
     for (const std::string& local : locals) detail::require_same_value(local, from, address, to);
     to.add(block.copy<Block>());
-    const std::uint32_t entry = detail::DocumentEditor(from).entry_at(address);
+    const std::uint32_t entry = detail::BlockFinder(from).require(address).front().entry;
     if (detail::Checkpoint::is_edited(to))
       detail::Checkpoint::record(from, {.moved = detail::tree_of(from).entry(entry).serial});
   }
@@ -322,7 +361,7 @@ TFPP_INLINE void move_block(Document& from, std::string_view address, Document& 
   detail::erase_only(from, address);
   for (const std::string& local : added.unused(locals)) {
     const detail::BodyStore orphan = detail::with_more_notes(
-        detail::single_local(from, local), detail::orphaned_local_note, std::vector{local});
+        from.at(local).copy<Locals>(), detail::orphaned_local_note, std::vector{local});
     // The program may have copied the local value already.
     if (!to.find(local)) to.add(detail::typed_block<Locals>(orphan));
     detail::erase_only(from, local);

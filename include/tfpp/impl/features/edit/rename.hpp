@@ -58,7 +58,7 @@ class Renamer {
 
   void run() {
     DocumentEditor editor(document_);
-    if (!is_declared_elsewhere()) entry_ = editor.entry_at(from_text_);
+    if (!is_declared_elsewhere()) entry_ = BlockFinder(document_).require(from_text_).front().entry;
     check();
     const bool is_move = is_moved_ && from_.text() != to_.text();
     const bool adds_move = is_move && entry_ != BlockTree::none &&
@@ -103,10 +103,23 @@ class Renamer {
     fail({"cannot rename ", from_text_, " to ", to_text_, ": ", joined(reason)});
   }
 
-  [[nodiscard]] bool is_mentioned(const BlockAddress& address, bool with_moves) const {
+  static bool is_history(BlockRef block) noexcept {
+    return block.row() == grammar::moved_block || block.row() == grammar::removed_block;
+  }
+
+  /// The `from` of a `moved` or `removed` block is an address that the module no longer has.
+  static bool refers_to(BlockRef block, const BlockAddress& address) {
+    if (!is_history(block)) return mentions(block, address);
+    const ArgumentRef old_address = block.items().argument(block.row().identity);
+    Tape items;
+    for (const ItemRef item : block.items())
+      if (item != old_address) items.append(item);
+    return mentions(BodyStore::copy_of(block.row(), block, items.items()).node(), address);
+  }
+
+  [[nodiscard]] bool any_block(FunctionRef<bool(BlockRef)> condition) const {
     return std::ranges::any_of(tree_of(document_).entries(), [&](const BlockTree::Entry& entry) {
-      const BlockRef block = block_of(document_, entry);
-      return (with_moves || block.row() != grammar::moved_block) && mentions(block, address);
+      return condition(block_of(document_, entry));
     });
   }
 
@@ -118,7 +131,7 @@ class Renamer {
   /// test.
   [[nodiscard]] bool is_declared_elsewhere() const {
     if (BlockFinder(document_).find(from_) != BlockTree::none) return false;
-    if (!is_test()) return is_mentioned(from_, /*with_moves=*/true);
+    if (!is_test()) return any_block([&](BlockRef block) { return refers_to(block, from_); });
     if (from_.type == grammar::variable_block.name || from_.type == grammar::output_block.name)
       reject(
           {"the module under test declares it, and a test file also names it in other ways; "
@@ -169,8 +182,10 @@ class Renamer {
     if (existing != BlockTree::none && from_text_ != to_text_) {
       reject({"that name is already used by the block at ", block_place(finder.block(existing))});
     }
-    if (entry_ == BlockTree::none && from_text_ != to_text_ &&
-        is_mentioned(to_, /*with_moves=*/false))
+    const auto uses_new_name = [&](BlockRef block) {
+      return block.row() != grammar::moved_block && mentions(block, to_);
+    };
+    if (entry_ == BlockTree::none && from_text_ != to_text_ && any_block(uses_new_name))
       reject({"this file refers to both, so the new name seems to be in use"});
     const bool has_objects =
         from_.type == grammar::resource_block.name || from_.type == grammar::module_block.name;
@@ -219,6 +234,10 @@ class Renamer {
   [[nodiscard]] bool may_mention(BlockRef block) const {
     if (is_moved_ && block.row() == grammar::moved_block) return false;
     if (entry_ == BlockTree::none && tests_other_module(block)) return false;
+    // An older state still has the object of such a block under that address.
+    if (entry_ == BlockTree::none && is_history(block) && !refers_to(block, from_) &&
+        argument_text_of(block, block.row().identity) == from_.text())
+      return false;
     return block.may_hold_text(last_name(from_));
   }
 

@@ -3,6 +3,7 @@
 
 #include <tfpp/document.hpp>
 #include <tfpp/impl/document/model/block_notes.hpp>
+#include <tfpp/impl/document/view/block_finder.hpp>
 
 #include <atomic>
 #include <cstddef>
@@ -15,7 +16,16 @@
 
 namespace tfpp::detail {
 
-/// Shows an edit all `terraform` blocks of a document as one, and splits the result again.
+/// Returns what an item of a `terraform` or `locals` block configures. All ways to store the state
+/// are one setting.
+inline std::string setting_of(ItemRef item) {
+  const BlockRef block = item.as_block();
+  if (!block) return std::string(item.name());
+  if (grammar::has_word("backend cloud state_store", block.type())) return "backend";
+  return describe_block(block);
+}
+
+/// Shows an edit all `terraform` or `locals` blocks of a document as one, and splits the result.
 ///
 ///     terraform { required_version = ">= 1.5" }    gets new settings and comments too
 ///     terraform { backend "local" {} }             gets whatever becomes of the backend
@@ -23,17 +33,14 @@ namespace tfpp::detail {
 /// A setting belongs to the first block that has it. A repeat in a later block is left alone.
 class SpreadSettings {
  public:
-  /// @param first the entry of the first `terraform` block
-  SpreadSettings(const Document& document, std::uint32_t first) {
-    const BlockTree& tree = tree_of(document);
-    for (std::uint32_t entry = first; entry != BlockTree::none; entry = tree.entry(entry).next) {
-      const BlockRef block = block_of(document, entry);
+  SpreadSettings(const Document& document, const NamedObjects& objects) {
+    for (const auto& [entry, block, local] : objects) {
       const std::size_t known = owners_.size();
       for (const ItemRef item : block.items())
         if (!item.as_comment()) owners_.emplace(setting_of(item), size());
-      if (entry != first && owners_.size() == known) continue;
+      if (size() != 0 && owners_.size() == known) continue;
       blocks_.push_back(BodyStore::copy_of(block));
-      serials_.push_back(tree.entry(entry).serial);
+      serials_.push_back(tree_of(document).entry(entry).serial);
     }
   }
 
@@ -42,54 +49,55 @@ class SpreadSettings {
   [[nodiscard]] std::size_t serial(std::size_t index) const { return serials_[index]; }
 
   /// Returns the first block, followed by the settings of the others. It has a note, by which
-  /// `share_of` distinguishes it from a block that the callback has assigned instead.
+  /// `shares_of` distinguishes it from a block that the callback has assigned instead.
   [[nodiscard]] BodyStore combined() const {
     Tape items;
     for (std::size_t index = 0; index < size(); ++index) append_owned(items, blocks_[index], index);
     return with_note(blocks_[0].with_items(items.items()), combined_note, mark_);
   }
 
-  /// Returns the block at `index` with its share of `edited`, a changed copy of `combined()`.
-  [[nodiscard]] BodyStore share_of(const BodyStore& edited, std::size_t index) const {
+  /// Returns the blocks with their shares of `edited`, a changed copy of `combined()`.
+  [[nodiscard]] std::vector<BodyStore> shares_of(const BodyStore& edited) const {
     Tape items;
-    if (index == 0) {
-      // The caller reports a block that was moved from.
-      if (!edited.is_block()) return edited;
-      append_owned(items, edited, 0);
-      return with_note(edited.with_items(items.items()), combined_note, {});
+    append_owned(items, edited, 0);
+    std::vector<BodyStore> out{with_note(edited.with_items(items.items()), combined_note, {})};
+    Settings settings;
+    for (Items rest = edited.items(); !rest.empty();) {
+      const CommentedItem next = take_item(rest);
+      if (!next.item.as_comment()) settings[setting_of(next.item)].push_back(next.items);
     }
-    // A block that the callback assigns replaces only the first block. The others keep the settings
-    // that it lacks, such as their backend.
-    const bool is_assigned = !edited.is_block() || note_of(edited.node(), combined_note) != mark_;
-    std::set<std::string> replaced;
-    for (Items rest = blocks_[index].items(); !rest.empty();) {
-      const CommentedItem old = take_item(rest);
-      const std::string setting = setting_of(old.item);
-      if (owner_of(old.item) != index) {
-        items.append(old.items);
-        continue;
-      }
-      if (replaced.contains(setting)) continue;
-      if (is_assigned && is_block_of(old.item, grammar::required_providers_block.name)) {
-        append_joined(items, old.item.as_block(), edited.items().block(old.item.name()));
-      } else if (append_setting(items, edited, setting)) {
-        replaced.insert(setting);
-      } else if (is_assigned) {
-        items.append(old.items);
-      }
-    }
-    return blocks_[index].with_items(items.items());
+    for (std::size_t index = 1; index < size(); ++index)
+      out.push_back(later_share(edited, settings, index));
+    return out;
   }
 
  private:
   static constexpr std::string_view combined_note = "combined";
 
-  /// Returns what `item` configures. All ways to store the state are one setting.
-  static std::string setting_of(ItemRef item) {
-    const BlockRef block = item.as_block();
-    if (!block) return std::string(item.name());
-    if (grammar::has_word("backend cloud state_store", block.type())) return "backend";
-    return describe_block(block);
+  /// The items of a block for each setting.
+  using Settings = std::map<std::string, std::vector<Items>>;
+
+  [[nodiscard]] BodyStore later_share(const BodyStore& edited, const Settings& settings,
+                                      std::size_t index) const {
+    // A block that the callback assigns replaces only the first block. The others keep the settings
+    // that it lacks, such as their backend.
+    const bool is_assigned = note_of(edited.node(), combined_note) != mark_;
+    Tape items;
+    std::set<std::string> replaced;
+    for (Items rest = blocks_[index].items(); !rest.empty();) {
+      const CommentedItem old = take_item(rest);
+      const auto now = settings.find(setting_of(old.item));
+      if (owner_of(old.item) != index || (is_assigned && now == settings.end())) {
+        items.append(old.items);
+      } else if (now == settings.end() || !replaced.insert(now->first).second) {
+        continue;
+      } else if (is_assigned && is_block_of(old.item, grammar::required_providers_block.name)) {
+        append_joined(items, old.item.as_block(), edited.items().block(old.item.name()));
+      } else {
+        for (const Items one : now->second) items.append(one);
+      }
+    }
+    return blocks_[index].with_items(items.items());
   }
 
   [[nodiscard]] std::size_t owner_of(ItemRef item) const {
@@ -103,9 +111,8 @@ class SpreadSettings {
     return std::to_string(++count);
   }
 
-  /// Appends the `required_providers` block `old` with the providers of `added`, which may be null.
+  /// Appends the `required_providers` block `old` with the providers of `added`.
   static void append_joined(Tape& out, BlockRef old, BlockRef added) {
-    if (!added) return out.append(old);
     TapeBuilder builder(out);
     const std::size_t at = builder.open_like(old);
     for (Items rest = old.items(); !rest.empty();) {
@@ -122,16 +129,6 @@ class SpreadSettings {
       const CommentedItem next = take_item(rest);
       if (owner_of(next.item) == owner) out.append(next.items);
     }
-  }
-
-  /// Appends the items of `block` for `setting`, and returns whether there are any.
-  static bool append_setting(Tape& out, const BodyStore& block, const std::string& setting) {
-    const std::size_t before = out.size();
-    for (Items rest = block.items(); !rest.empty();) {
-      const CommentedItem next = take_item(rest);
-      if (setting_of(next.item) == setting) out.append(next.items);
-    }
-    return out.size() != before;
   }
 
   std::string mark_ = new_mark();

@@ -3,10 +3,10 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/impl/base/empty.hpp>
-#include <tfpp/impl/document/view/block_address.hpp>
+#include <tfpp/impl/document/view/block_finder.hpp>
 #include <tfpp/impl/features/check/stamp.hpp>
 #include <tfpp/impl/features/testing/name_index.hpp>
-#include <tfpp/impl/load/schema/module_schemas.hpp>
+#include <tfpp/impl/language/grammar/module_sources.hpp>
 
 #include <functional>
 #include <map>
@@ -18,8 +18,13 @@
 
 namespace tfpp::detail {
 
-/// The top-level blocks of a document and the data sources of its checks, so that a predicate about
-/// one address need not read the rest.
+/// Returns whether the source of a module call is a local path, or is not a plain string.
+inline bool may_call_local_module(const BlockView& call) {
+  return is_local_source(call.argument("source").try_as<std::string>().value_or("./"));
+}
+
+/// What predicates need to know about a whole document, so that one about a single address need not
+/// read the rest.
 class BlockIndex {
  public:
   using Blocks = std::vector<BlockView>;
@@ -33,7 +38,6 @@ class BlockIndex {
 
   explicit BlockIndex(const Document& document) {
     for (const BlockView& block : document.blocks()) {
-      by_address_[block.address()].push_back(block);
       add(block);
       if (block.row() != grammar::check_block) continue;
       for (const BlockView& nested : block.blocks())
@@ -41,13 +45,11 @@ class BlockIndex {
     }
   }
 
-  /// Returns the blocks whose type and first labels are `key`, joined by dots.
-  [[nodiscard]] const Blocks& starting_with(std::string_view key) const {
-    return in(by_labels_, key);
-  }
-  [[nodiscard]] const Blocks& at(std::string_view address) const {
-    return in(by_address_, address);
-  }
+  [[nodiscard]] const Blocks& calls() const noexcept { return calls_; }
+  /// Returns the `calls` for which `may_call_local_module` is true.
+  [[nodiscard]] const Blocks& local_calls() const noexcept { return local_calls_; }
+  /// Returns a local value, or an absent reader. Unlike `Document::local`, it scans no block.
+  [[nodiscard]] const ValueReader& local(std::string_view name) const { return in(locals_, name); }
   /// Returns the names of the resources, the data sources or the like.
   [[nodiscard]] const NameIndex& names(std::string_view block_type) const {
     return in(names_, block_type);
@@ -61,15 +63,15 @@ class BlockIndex {
   using Map = std::map<std::string, T, std::less<>>;
 
   void add(const BlockView& block) {
-    std::string key(block.type());
-    by_labels_[key].push_back(block);
-    for (const std::string_view label : block.labels())
-      by_labels_[key.append(".").append(label)].push_back(block);
+    const std::vector<std::string_view> labels = names_of(node_of(block));
     NameIndex& names = names_[std::string(block.type())];
-    if (block.label_count() == 1) names.add({}, block.label(0));
-    if (block.label_count() == 2) names.add(block.label(0), block.label(1));
-    if (block.row() == grammar::provider_block && !alias_of(node_of(block)).empty())
-      names.add(block.label(0), alias_of(node_of(block)));
+    if (block.label_count() == 1) names.add({}, labels[0]);
+    if (labels.size() == 2 && !labels[1].empty()) names.add(labels[0], labels[1]);
+    if (block.row() == grammar::locals_block)
+      for (const ArgumentView& local : block.arguments()) locals_.emplace(local.name, local.value);
+    if (block.row() != grammar::module_block) return;
+    calls_.push_back(block);
+    if (may_call_local_module(block)) local_calls_.push_back(block);
   }
 
   template <class T>
@@ -78,8 +80,9 @@ class BlockIndex {
     return found == map.end() ? lasting_empty<T>() : found->second;
   }
 
-  Map<Blocks> by_labels_{};
-  Map<Blocks> by_address_{};
+  Blocks calls_{};
+  Blocks local_calls_{};
+  Map<ValueReader> locals_{};
   Map<NameIndex> names_{};
   Memo secrets_{};
 };

@@ -3,6 +3,7 @@
 
 #include <tfpp/api/features/testing/diagnostics.hpp>
 #include <tfpp/check.hpp>
+#include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/features/directories/file_selection.hpp>
 #include <tfpp/impl/features/testing/held_subject.hpp>
@@ -51,6 +52,11 @@ inline testing::Verdict is_clean(const Diagnostics& found) {
           failed_check("no errors or warnings, but not everything was checked", found).message()};
 }
 
+inline UserRule custom_rule(std::string_view rule, const CheckOptions& options) {
+  const auto is_named = [&](const CheckRule& one) { return matches_glob(rule, one.id); };
+  return std::ranges::any_of(options.rules, is_named) ? UserRule::named : UserRule::none;
+}
+
 /// Returns how many diagnostics say that a lone root or module needs its project.
 inline std::size_t unchecked_folders(const Diagnostics& found) {
   return static_cast<std::size_t>(std::ranges::count_if(
@@ -88,7 +94,8 @@ TFPP_INLINE Verdict has_diagnostic(const Subject& subject, std::string_view rule
   if (detail::Access::held(subject) != nullptr && detail::Access::held(subject)->reached().empty())
     return testing::Verdict::cannot_tell(subject.problem());
   const Diagnostics found = detail::check_subject(subject, options);
-  Verdict verdict = has_diagnostic(found, rule, address);
+  Verdict verdict =
+      detail::judge_diagnostics(found, rule, address, detail::custom_rule(rule, options));
   const bool has_gaps = detail::unchecked_folders(found) != 0 ||
                         (detail::covers_modules(subject) && !found.notes().empty());
   if (verdict.passed() || (subject.problem().empty() && !has_gaps)) return verdict;
@@ -97,7 +104,8 @@ TFPP_INLINE Verdict has_diagnostic(const Subject& subject, std::string_view rule
 TFPP_INLINE Verdict has_diagnostic(const ModuleFiles& files, std::string_view rule,
                                    std::string_view address, const CheckOptions& options) {
   if (files.files().empty()) return Verdict::cannot_tell("cannot tell, because there are no files");
-  return has_diagnostic(check(files, options), rule, address);
+  return detail::judge_diagnostics(check(files, options), rule, address,
+                                   detail::custom_rule(rule, options));
 }
 
 }  // namespace testing

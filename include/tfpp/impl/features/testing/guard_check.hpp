@@ -39,6 +39,8 @@ struct GuardCheck {
   /// The patterns for their type and name. The type is empty for blocks that have only a name.
   std::string type = "*";
   std::string name = "*";
+  /// Whether the selector has a pattern for the name, even if that is only `*`.
+  bool has_name = true;
   /// The schemas of the subject, or null.
   const Schemas* schemas = nullptr;
   /// What each selected object allows, whatever its schema.
@@ -66,7 +68,7 @@ struct GuardCheck {
       if (!own) continue;
       Types others = selectable();
       // Without schemas, a wildcard can select types that allow anything.
-      if (others.empty() && (selected.empty() || (has_wildcards(type) && own->meant.empty())))
+      if (others.empty() && (selected.empty() || (has_glob_wildcards(type) && own->meant.empty())))
         others.emplace("", SchemaType());
       const std::optional<Unfit> other = misfit(expectation, others, &fitting);
       if (!other) continue;
@@ -123,7 +125,7 @@ struct GuardCheck {
   [[nodiscard]] std::string doubt_about_name(const std::vector<const NameIndex*>& present,
                                              bool presumes_object) const {
     const std::string_view plain = plain_type();
-    if (has_wildcards(name) || (schemas == nullptr && !presumes_object) ||
+    if (has_glob_wildcards(name) || (schemas == nullptr && !presumes_object) ||
         std::ranges::any_of(
             present, [&](const NameIndex* one) { return one->names_of(plain).contains(name); }))
       return {};
@@ -152,9 +154,18 @@ struct GuardCheck {
         return doubt_about_name(present, presumes_object);
       for (const auto& [one, names] : index->by_type()) types.push_back(one);
     }
-    if (std::ranges::any_of(types, [&](std::string_view one) { return matches_glob(type, one); }) ||
-        !selectable().empty())
+    if (std::ranges::any_of(types, [&](std::string_view one) { return matches_glob(type, one); }))
       return {};
+    // Unlike `aws_*` or `*_bucket`, a pattern such as `*legacy*` has nothing of a type's form.
+    const bool is_word = has_glob_wildcards(type) &&
+                         (!type.contains('_') || (type.starts_with('*') && type.ends_with('*')));
+    for (const NameIndex* index : present) {
+      if (!is_word || has_name || index->type_of(type).empty()) continue;
+      return joined({doubt(type, "that is a pattern for types, and only a name matches it",
+                           "*." + type, false),
+                     "\n  if you do mean types, write ", text::printable(type), ".*"});
+    }
+    if (!selectable().empty()) return {};
     if (kind == SchemaKind::resource && schemas != nullptr &&
         schemas->find(SchemaKind::data_source, type))
       return doubt(type, "that is a data source; use data_sources", {}, false);
@@ -195,10 +206,6 @@ struct GuardCheck {
            (name.size() != other.size() && is_slip_in_word(name, other, 3));
   }
 
-  static bool has_wildcards(std::string_view pattern) noexcept {
-    return pattern.find_first_of("*?") != std::string_view::npos;
-  }
-
   /// Returns the type without a leading `*`. That star, as in `*aws_vpc`, turns off the spelling
   /// check of the type, but not of the name.
   [[nodiscard]] std::string_view plain_type() const noexcept {
@@ -214,7 +221,7 @@ struct GuardCheck {
     if (!kind || schemas == nullptr) return out;
     for (const ProviderSchema& provider : schemas->providers()) {
       if (const SchemaItem item = provider.find(*kind, type)) out.emplace(item.name(), item.type());
-      if (!has_wildcards(type)) continue;
+      if (!has_glob_wildcards(type)) continue;
       for (const SchemaItem item : provider.all(*kind))
         if (matches_glob(type, item.name())) out.emplace(item.name(), item.type());
     }
@@ -287,8 +294,9 @@ struct GuardCheck {
       for (const SchemaItem item : each.all(*kind)) similar.consider(item.name());
     }
     // Only a provider that the schemas lack excuses a type, so the type has to name one.
-    const bool names_provider = !provider.empty() && (provider != plain || has_wildcards(plain) ||
-                                                      kind != SchemaKind::resource);
+    const bool names_provider =
+        !provider.empty() &&
+        (provider != plain || has_glob_wildcards(plain) || kind != SchemaKind::resource);
     if (!is_described && names_provider && !misspells(plain, similar.best())) return {};
     return doubt(type, cause, similar.best(), !is_starred);
   }

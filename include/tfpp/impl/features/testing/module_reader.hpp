@@ -49,9 +49,6 @@ class ModuleReader {
       for (TreeNode* child : finished_[i]->children)
         child->calls = (std::min)(child->calls + finished_[i]->calls, most_calls);
     }
-    if (left_out_count_ > most_shown)
-      tree_.left_out += joined({"and ", std::to_string(left_out_count_ - most_shown), " more\n  "});
-    if (left_out_count_ != 0) tree_.left_out += advice_on_modules;
   }
   ModuleReader(const ModuleReader&) = delete;
   ModuleReader& operator=(const ModuleReader&) = delete;
@@ -67,7 +64,6 @@ class ModuleReader {
   using TreeNode = ModuleTree::TreeNode;
 
   static constexpr std::size_t most_depth = 100;
-  static constexpr std::size_t most_shown = 10;
   /// Keeps the sums from overflowing.
   static constexpr std::uint64_t most_calls = std::uint64_t{1} << 32U;
 
@@ -95,16 +91,15 @@ class ModuleReader {
 
   void visit(TreeNode& node, std::size_t depth) {
     const auto index = BlockIndex::of(node.directory->partial());
-    for (const BlockView& call : index->starting_with(grammar::module_block.name)) {
+    for (const BlockView& call : index->calls()) {
       const std::string address = node.prefix + call.address();
       const std::string problem = follow(node, call, address, depth);
-      if (!problem.empty() && left_out_count_++ < most_shown)
-        tree_.left_out +=
-            text::printable(joined(
-                {address,
-                 held_ != nullptr ? HeldSubject::in_folder(*tree_.nodes.front().directory) : "",
-                 " was left out: ", problem})) +
-            "\n  ";
+      if (problem.empty()) continue;
+      const std::string line = text::printable(
+          joined({address, held_ != nullptr ? HeldSubject::in_folder(tree_.root()) : "",
+                  " was left out: ", problem}));
+      tree_.left_out.add(line);
+      if (!node.is_remote && may_call_local_module(call)) tree_.local_left_out.add(line);
     }
     node.is_finished = true;
     finished_.push_back(&node);
@@ -142,10 +137,12 @@ class ModuleReader {
     if (std::string problem = held != nullptr ? held->problem : problem_of(*read); !problem.empty())
       return problem;
     if (depth == most_depth) return "modules are nested more than 100 deep";
-    TreeNode& child = tree_.nodes.emplace_back(TreeNode{.directory = folder,
-                                                        .prefix = joined({address, "."}),
-                                                        .key = key + '.',
-                                                        .is_held = is_held});
+    TreeNode& child =
+        tree_.nodes.emplace_back(TreeNode{.directory = folder,
+                                          .prefix = joined({address, "."}),
+                                          .key = key + '.',
+                                          .is_held = is_held,
+                                          .is_remote = caller.is_remote || !is_local});
     known_.emplace(folder, &child);
     caller.children.push_back(&child);
     caller.scope.add_call(call, child.scope);
@@ -184,7 +181,6 @@ class ModuleReader {
   ModuleTree tree_{};
   std::unordered_map<const LoadedDirectory*, TreeNode*> known_{};
   std::vector<TreeNode*> finished_{};
-  std::size_t left_out_count_ = 0;
 };
 
 /// See `ModuleTrees::templates`.

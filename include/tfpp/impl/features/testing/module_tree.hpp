@@ -5,6 +5,7 @@
 #include <tfpp/impl/features/testing/held_subject.hpp>
 #include <tfpp/impl/features/testing/subject_secrets.hpp>
 
+#include <cstddef>
 #include <cstdint>
 #include <deque>
 #include <functional>
@@ -15,8 +16,24 @@
 
 namespace tfpp::detail {
 
-inline constexpr std::string_view advice_on_modules =
-    "to test only the subject's own blocks, add .without_modules() to the selector";
+/// The module calls that were not followed, and why.
+class LeftOutCalls {
+ public:
+  void add(std::string_view line) {
+    if (count_++ < most_shown) lines_.append(line).append("\n  ");
+  }
+  /// Returns an empty string if there are none. Otherwise it ends with the start of a new line.
+  [[nodiscard]] std::string lines() const {
+    if (count_ <= most_shown) return lines_;
+    return joined({lines_, "and ", std::to_string(count_ - most_shown), " more\n  "});
+  }
+
+ private:
+  static constexpr std::size_t most_shown = 10;
+
+  std::string lines_{};
+  std::size_t count_ = 0;
+};
 
 /// The local and installed modules that a directory calls, at any depth. Each is read and searched
 /// once, however often it is called.
@@ -30,6 +47,8 @@ struct ModuleTree {
     std::string key{};
     /// Whether it is part of the project under test, and not on the disk.
     bool is_held = false;
+    /// Whether it is an installed module, or a part of one.
+    bool is_remote = false;
     /// The number of ways to the module.
     std::uint64_t calls = 0;
     /// One element for each `module` block that was followed.
@@ -41,8 +60,9 @@ struct ModuleTree {
 
   /// The root comes first.
   std::deque<TreeNode> nodes{};
-  /// Names the calls that were not followed, and why. It is empty if there are none.
-  std::string left_out{};
+  LeftOutCalls left_out{};
+  /// Those of `left_out` that are neither remote nor in a remote module.
+  LeftOutCalls local_left_out{};
 };
 
 /// The modules of each folder under test. module_reader.hpp defines the constructors, so that a

@@ -1,79 +1,170 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/access.hpp>
 #include <tfpp/api/features/testing/references.hpp>
-#include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/inline.hpp>
-#include <tfpp/impl/features/testing/attribute_references.hpp>
-#include <tfpp/impl/features/testing/block_index.hpp>
-#include <tfpp/impl/features/testing/held_subject.hpp>
+#include <tfpp/impl/base/similar_names.hpp>
+#include <tfpp/impl/features/testing/searched_modules.hpp>
+#include <tfpp/impl/features/testing/used_objects.hpp>
 
+#include <algorithm>
+#include <cstddef>
+#include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
-namespace tfpp::testing {
+namespace tfpp {
+namespace detail {
 
-TFPP_INLINE Verdict references(const Subject& subject, std::string_view from, std::string_view to) {
-  using detail::joined;
-  if (!subject.problem().empty()) return testing::Verdict::cannot_tell(subject.problem());
-  // As in a selector, a type stands for all its blocks.
-  const auto completed = [](std::string_view pattern) {
-    const std::string_view rest = pattern.substr(pattern.starts_with("data.") ? 5 : 0);
-    const bool is_type = rest.contains('_') && rest.find_first_of(".*?") == std::string_view::npos;
-    return joined({pattern, is_type ? ".*" : ""});
-  };
-  const std::string sources = completed(from);
-  const std::string targets = completed(to);
-  bool has_source = false;
-  std::set<std::string> others;
-  std::string doubt;
-  const detail::AttributeReferences attributes(to);
-  std::vector<std::pair<const Document*, std::string>> modules;
-  if (detail::Access::held(subject) == nullptr) {
-    modules.emplace_back(&subject.document(), "");
-  } else {
-    for (const auto* folder : detail::Access::held(subject)->reached())
-      modules.emplace_back(&folder->directory.partial(),
-                           detail::HeldSubject::in_folder(folder->directory));
+/// Judges one call of `references`.
+class ReferenceSearch {
+ public:
+  ReferenceSearch(const testing::Subject& subject, std::string_view from, std::string_view to)
+      : modules_(subject, Reach::local_modules),
+        from_(from),
+        to_(to),
+        source_(pattern_for(from, "variable local module provider output")),
+        target_(pattern_for(to, "variable local module provider")) {}
+
+  testing::Verdict judge() {
+    using testing::Verdict;
+    std::set<const Document*> searched;
+    for (const SearchedModules::Module& module : modules_.all()) {
+      if (!searched.insert(module.scope->document).second) continue;
+      if (std::optional<std::string> found = search(module)) return {true, std::move(*found)};
+    }
+    if (!has_source_) {
+      return Verdict::cannot_tell(
+          joined({"there is no ", from_, " that could refer to ", to_, hint_for(from_)}));
+    }
+    if (doubt_.empty()) doubt_ = doubt_about_target();
+    if (doubt_.empty()) doubt_ = doubt_about_modules();
+    if (!doubt_.empty()) {
+      return Verdict::cannot_tell(
+          joined({"cannot tell whether ", from_, " reads ", to_, ", because ", doubt_}));
+    }
+    std::string message = joined({from_, " does not refer to ", to_, "; it refers to "});
+    for (const std::string& other : others_)
+      message.append(&other == &*others_.begin() ? "" : ", ").append(other);
+    return {false, others_.empty() ? message + "nothing" : message};
   }
-  for (const auto& [module, folder] : modules) {
-    const bool has_wildcards = sources.find_first_of("*?") != std::string_view::npos;
-    const auto index = detail::BlockIndex::of(*module);
-    for (const BlockView& block : has_wildcards ? module->blocks() : index->at(from)) {
-      if (!detail::matches_glob(sources, block.address())) continue;
-      has_source = true;
-      const detail::AttributeReferences::Result parts = attributes.in(block);
-      const auto located = [&, &in = folder](const detail::AttributeReferences::Use& use) {
-        return joined({block.address(), in, " refers to ", use.text, " in ", use.path});
-      };
-      if (parts.certain) return {true, located(*parts.certain)};
-      if (parts.possible && doubt.empty()) doubt = located(*parts.possible);
-      for (const std::string& text : parts.texts) others.insert(text + folder);
-      std::vector<BlockReference> found;
-      detail::append_references(found, block);
-      for (const BlockReference& reference : found) {
-        if (detail::matches_glob(targets, reference.to)) {
-          return {true, joined({reference.from, folder, " refers to ", reference.to, " in ",
-                                reference.path})};
-        }
-        if (!parts.objects.contains(reference.to)) others.insert(reference.to + folder);
+
+ private:
+  using Match = ReferenceTarget::Match;
+
+  [[nodiscard]] bool is_declared(const ObjectPattern& pattern) const {
+    return std::ranges::any_of(modules_.all(), [&](const SearchedModules::Module& module) {
+      return !BlockFinder(*module.scope->document).find_declared(pattern).empty();
+    });
+  }
+
+  /// As in a selector, a name may lack its prefix, if only one kind of object has that name.
+  [[nodiscard]] ObjectPattern pattern_for(std::string_view text, std::string_view types) const {
+    ObjectPattern given = ObjectPattern::of_any_type(text);
+    if (given.type() != grammar::resource_block.name || has_glob_wildcards(text) ||
+        is_declared(given.without_attributes()))
+      return given;
+    std::vector<ObjectPattern> meant;
+    while (!types.empty()) {
+      ObjectPattern one(grammar::take_word(types), text);
+      if (one.problem({}).empty() && is_declared(one)) meant.push_back(std::move(one));
+    }
+    return meant.size() == 1 ? meant.front() : given;
+  }
+
+  /// Returns the message for the first reference to the target.
+  std::optional<std::string> search(const SearchedModules::Module& module) {
+    UsedObjects used(*module.index);
+    for (const NamedObject& source : BlockFinder(*module.scope->document).find_declared(source_)) {
+      has_source_ = true;
+      for (const UsedObjects::Found& found : used.of(source)) {
+        const Match match = target_.match(found.use);
+        const bool is_whole = match == Match::object || match == Match::other_object;
+        const std::string shown = is_whole ? found.use.address : found.use.text();
+        const auto located = [&] {
+          return joined({module.prefix, source.address(), module.folder, " refers to ", shown,
+                         " in ", found.path, found.through.empty() ? "" : ", through ",
+                         found.through});
+        };
+        if (match == Match::object || match == Match::part) return located();
+        if (match == Match::possible && doubt_.empty()) doubt_ = located();
+        if (found.is_dead_end && doubt_.empty())
+          doubt_ = located() + ", and that local value is not declared; test the whole module";
+        has_target_ = has_target_ || match != Match::other_object;
+        others_.insert(joined({module.prefix, shown, module.folder}));
       }
     }
+    return std::nullopt;
   }
-  if (!has_source)
-    return Verdict::cannot_tell(joined({"there is no ", from, " that could refer to ", to}));
-  if (!doubt.empty())
-    return testing::Verdict::cannot_tell(
-        joined({"cannot tell whether ", from, " reads ", to, ", because ", doubt}));
-  std::string message = joined({from, " does not refer to ", to});
-  if (others.empty()) return {false, message += "; it refers to nothing"};
-  message += "; it refers to ";
-  for (const std::string& other : others)
-    message.append(&other == &*others.begin() ? "" : ", ").append(other);
-  return {false, std::move(message)};
+
+  /// A target that another file declares is known by the references to it.
+  [[nodiscard]] std::string doubt_about_target() const {
+    const ObjectPattern& pattern = target_.pattern();
+    const grammar::BlockType* const row = find_top_level(pattern.type());
+    if (row != nullptr && find_address_root(*row) == nullptr && row != grammar::provider_block)
+      return joined({"references to ", row->name, " blocks are not searched for"});
+    for (const SearchedModules::Module& module : modules_.all()) {
+      if (!module.prefix.empty() && to_.starts_with(module.prefix) &&
+          is_declared(ObjectPattern::of_any_type(to_.substr(module.prefix.size()))))
+        return "that name has a module path; omit it";
+    }
+    if (has_target_ || is_declared(pattern.without_attributes()) || is_declared(pattern)) return {};
+    for (const SearchedModules::Module& module : modules_.all()) {
+      for (const BlockReference& one : module.scope->document->references())
+        if (target_.match({one.to, AddressKind::resource}) != Match::other_object) return {};
+    }
+    const std::string hint = hint_for(pattern.without_attributes().text());
+    return joined({"nothing has that address",
+                   hint.empty() ? "; to test that there is no such block, use none" : hint});
+  }
+
+  [[nodiscard]] std::string doubt_about_modules() const {
+    const bool may_be_inside =
+        source_.type().empty() || reach_of(source_.type()) != Reach::no_modules;
+    if (!may_be_inside || modules_.left_out().empty() || modules_.declares(source_) ||
+        modules_.declares(target_.pattern().without_attributes()))
+      return {};
+    return modules_.left_out() + "to test only the subject's own blocks, give an exact address";
+  }
+
+  [[nodiscard]] std::string hint_for(std::string_view given) const {
+    if (const std::string problem = source_.problem("block"); !has_source_ && !problem.empty())
+      return joined({": the name ", problem});
+    std::string hint;
+    SimilarNames similar(given);
+    const BlockFinder finder(*modules_.all().front().scope->document);
+    for (const NamedObject& one : finder.find_all(ObjectPattern::of_any_type("*"))) {
+      const std::string address = one.address();
+      const std::string_view whole = address;
+      for (const std::string_view name :
+           {whole, whole.substr(0, whole.rfind('.')), whole.substr(whole.find('.') + 1)})
+        if (similar.consider(name)) hint = joined({"; did you mean ", address, "?"});
+    }
+    return hint;
+  }
+
+  SearchedModules modules_;
+  std::string_view from_;
+  std::string_view to_;
+  ObjectPattern source_;
+  ReferenceTarget target_;
+  bool has_source_ = false;
+  bool has_target_ = false;
+  std::string doubt_{};
+  std::set<std::string> others_{};
+};
+
+}  // namespace detail
+
+TFPP_INLINE testing::Verdict testing::references(const Subject& subject, std::string_view from,
+                                                 std::string_view to) {
+  // `problem` is `noexcept`, so throw here if the document has been destroyed.
+  static_cast<void>(detail::tree_of(subject.document()));
+  if (!subject.problem().empty()) return Verdict::cannot_tell(subject.problem());
+  return detail::ReferenceSearch(subject, from, to).judge();
 }
 
-}  // namespace tfpp::testing
+}  // namespace tfpp

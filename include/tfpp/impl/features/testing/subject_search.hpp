@@ -6,13 +6,11 @@
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/tape/loaded_file.hpp>
-#include <tfpp/impl/document/view/label_pattern.hpp>
 #include <tfpp/impl/features/edit/rewriter.hpp>
-#include <tfpp/impl/features/testing/block_index.hpp>
 #include <tfpp/impl/features/testing/block_search.hpp>
 #include <tfpp/impl/features/testing/guard_check.hpp>
-#include <tfpp/impl/features/testing/module_tree.hpp>
 #include <tfpp/impl/features/testing/narrowing.hpp>
+#include <tfpp/impl/features/testing/searched_modules.hpp>
 #include <tfpp/impl/features/testing/subject_secrets.hpp>
 #include <tfpp/impl/language/grammar/backend_settings.hpp>
 
@@ -20,6 +18,7 @@
 #include <cstddef>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -48,7 +47,7 @@ class SubjectSearch {
                          return has_found ? nothing_meets_conditions(selector_.description())
                                           : suggestion();
                        });
-    search.leave_out(left_out_);
+    search.leave_out(left_out(quantifier));
     search.hide([this]() -> const TestedSecrets& { return secrets().nodes; },
                 [this](std::string_view text) { return secrets().texts.has_quoted_copy(text); });
     Judgment judgment{search.judge(quantifier, count, check_)};
@@ -108,14 +107,21 @@ class SubjectSearch {
 
   [[nodiscard]] Judgment conclude_empty(Judgment passed, bool tests_values) const {
     const std::string& type = Access::block_type(selector_);
-    if (type != "local" && find_top_level(type) == nullptr) {
+    const bool is_local = type == local_value_type;
+    if (!is_local && find_top_level(type) == nullptr) {
       return Judgment::cannot_tell(text::printable(
           joined({"cannot tell, because there is no block type \"", type,
                   "\"; use resources for a resource type, and a path for a nested block"})));
     }
+    const FileRow& file = file_row(subject_.document().kind());
+    if (grammar::find_block(*file.row, is_local ? grammar::locals_block.name : type) == nullptr) {
+      return Judgment::cannot_tell(
+          joined({"cannot tell, because ", file.name, " cannot have any ", selector_.description(),
+                  holds_values(*file.row) ? "; read its values with VariableValues::get" : ""}));
+    }
     std::vector<const NameIndex*> present;
-    for (std::size_t i = 0; i < indexes_.size() && type != "local"; ++i)
-      present.push_back(&indexes_[i]->names(type));
+    for (const SearchedModules::Module& module : modules_->all())
+      present.push_back(&module.index->names(type));
     return check_.conclude_empty(
         std::move(passed), present, tests_values,
         tests_values && has_type(grammar::data_block) && !has_type(grammar::resource_block));
@@ -124,44 +130,72 @@ class SubjectSearch {
   /// A value may be secret because of what a called module does with it.
   const SubjectSecrets& secrets() {
     if (secrets_ != nullptr) return *secrets_;
-    if (trees_ == nullptr && Access::directory(subject_) != nullptr)
-      trees_ = subject_.read_modules_(subject_);
+    const ModuleTrees* const trees = modules_->trees();
     SubjectSecrets::Files files;
-    if (trees_ == nullptr) {
+    if (trees == nullptr) {
       files.emplace_back(&subject_.document(), "");
     } else {
-      for (const auto& tree : trees_->all)
+      for (const auto& tree : trees->all)
         for (const ModuleTree::TreeNode& node : tree->nodes)
           files.emplace_back(node.scope.document, node.directory->path() + "/main.tf");
     }
     // The templates are searched only if no earlier predicate has found the secrets.
     SourcesByPath templates;
     const auto sources = [&](const std::string& path) {
-      if (!templates) templates = trees_->templates();
+      if (!templates) templates = trees->templates();
       return templates(path);
     };
-    return *(secrets_ = SubjectSecrets::of(files, sources, indexes_.front()->secrets()));
+    return *(secrets_ =
+                 SubjectSecrets::of(files, sources, modules_->all().front().index->secrets()));
   }
 
   [[nodiscard]] bool has_type(const grammar::BlockType& row) const {
-    const std::string start = joined({row.name, ".", check_.type});
-    return std::ranges::any_of(
-        indexes_, [&](const auto& index) { return !index->starting_with(start).empty(); });
+    return std::ranges::any_of(modules_->all(), [&](const SearchedModules::Module& module) {
+      return module.index->names(row.name).by_type().contains(check_.type);
+    });
+  }
+
+  [[nodiscard]] Reach reach() const {
+    return Access::skips_modules(selector_) ? Reach::no_modules
+                                            : reach_of(Access::block_type(selector_));
+  }
+
+  /// Returns which blocks the selector may have missed, and what to do; or an empty string.
+  [[nodiscard]] std::string left_out(Quantifier quantifier) const {
+    if (const HeldSubject* held = Access::held(subject_)) {
+      for (const std::string& name : held->files().missing_states) {
+        if (!Access::selects(selector_, grammar::data_block.name, remote_state_type, name))
+          continue;
+        return joined({"data.terraform_remote_state.", name,
+                       " was left out: add both roots to a Project, and test that"});
+      }
+    }
+    const ObjectPattern& pattern = Access::pattern(selector_);
+    if (modules_->left_out().empty() || modules_->declares(pattern)) return {};
+    std::string advice = modules_->left_out() +
+                         "to test only the subject's own blocks, add .without_modules() to the "
+                         "selector";
+    if (quantifier != Quantifier::some ||
+        !grammar::has_word("resource data module provider", pattern.type()))
+      return advice;
+    // `has_resource` and the like take no selector.
+    const bool is_data = pattern.type() == grammar::data_block.name;
+    return advice +
+           text::printable(joined({", as in has(doc, ", pattern.type(), is_data ? "_source" : "",
+                                   "s(\"", Access::wanted(selector_), "\").without_modules())"}));
   }
 
   [[nodiscard]] std::string unsearched_modules() const {
-    std::string uncalled =
-        Access::held(subject_) == nullptr ? "" : Access::held(subject_)->uncalled_modules();
-    if (calls_ == 0 ||
-        (Access::held(subject_) == nullptr && Access::directory(subject_) == nullptr) ||
-        Access::enters_modules(selector_))
+    const HeldSubject* const held = Access::held(subject_);
+    std::string uncalled = held == nullptr ? "" : held->uncalled_modules();
+    if ((held == nullptr && Access::directory(subject_) == nullptr) || reach() != Reach::no_modules)
       return uncalled;
-    return joined({"\n  not searched, because the selector does not enter modules: ", named_calls(),
-                   uncalled});
-  }
-
-  [[nodiscard]] std::string named_calls() const {
-    return first_call_ + (calls_ == 1 ? "" : " and the other module calls");
+    for (const SearchedModules::Module& module : modules_->all()) {
+      if (module.index->calls().empty()) continue;
+      return joined({"\n  not searched, because the selector does not enter modules: ",
+                     named_calls(module.index->calls()), uncalled});
+    }
+    return uncalled;
   }
 
   void choose_schemas() {
@@ -171,7 +205,8 @@ class SubjectSearch {
     const std::vector<std::string>& parts = Access::parts(selector_);
     const bool has_type = check_.kind || parts.size() > 1;
     check_.type = has_type ? parts.front() : "";
-    if (!has_type || parts.size() > 1) check_.name = parts.back();
+    check_.has_name = !has_type || parts.size() > 1;
+    if (check_.has_name) check_.name = parts.back();
     check_.schemas = Access::held(subject_) != nullptr ? Access::held(subject_)->schemas()
                                                        : supplied_schemas(subject_.document());
     // Other kinds of files have other blocks of the same names.
@@ -180,90 +215,40 @@ class SubjectSearch {
 
   /// @param reads_modules whether to read the called modules even if the selector stays outside
   void select(bool reads_modules) {
-    if (const HeldSubject* held = Access::held(subject_)) {
-      trees_ = subject_.read_modules_(subject_);
-      for (const auto& tree : trees_->all) select_in(*tree, HeldSubject::in_folder(tree->root()));
-      for (const std::string& name : held->files().missing_states) {
-        if (!Access::selects(selector_, grammar::data_block.name, remote_state_type, name))
-          continue;
-        left_out_ = joined({"data.terraform_remote_state.", name,
-                            " was left out: add both roots to a Project, and test that"});
+    modules_.emplace(subject_, reach(), reads_modules);
+    for (const SearchedModules::Module& module : modules_->all()) {
+      const BlockFinder finder(*module.scope->document);
+      for (const NamedObject& object : finder.find_declared(Access::pattern(selector_))) {
+        Candidate& found = found_.emplace_back(candidate_of(object, *module.scope));
+        found.address.insert(0, module.prefix);
+        found.calls = module.calls;
+        if (module.calls > 1)
+          found.origin += joined({" (in ", std::to_string(module.calls), " module calls)"});
+        found.origin += module.folder;
       }
-    } else if (Access::directory(subject_) != nullptr &&
-               (Access::enters_modules(selector_) || reads_modules)) {
-      trees_ = subject_.read_modules_(subject_);
-      select_in(*trees_->all.front(), {});
-    } else {
-      scope_.document = &subject_.document();
-      select_in(scope_);
-      if (calls_ != 0 && Access::enters_modules(selector_))
-        left_out_ =
-            joined({text::printable(named_calls()), calls_ == 1 ? " was" : " were",
-                    " left out: test the directory or the Project to cover local modules\n  ",
-                    advice_on_modules});
     }
     keep_types_with(Access::attribute(selector_), found_);
   }
 
-  void select_in(const ModuleTree& tree, std::string_view folder) {
-    for (const ModuleTree::TreeNode& node : tree.nodes) {
-      std::size_t first = found_.size();
-      for (select_in(node.scope); first < found_.size(); ++first) {
-        Candidate& found = found_[first];
-        found.address.insert(0, node.prefix);
-        found.calls = node.calls;
-        if (node.calls > 1)
-          found.origin += joined({" (in ", std::to_string(node.calls), " module calls)"});
-        found.origin += folder;
-      }
-      if (!Access::enters_modules(selector_)) return;
+  Candidate candidate_of(const NamedObject& object, const TestedModule& module) {
+    if (object.local)
+      return {object.address(), {}, TestedValue(object.local.value(), object.local.reading())};
+    const BlockView block(object.block, tape_of(*module.document).share());
+    Candidate found{block.address(),
+                    {},
+                    TestedValue(block, schema_of(block, *module.document), &module, &nulls_)};
+    if (block.row() == grammar::module_block) {
+      const auto child = module.called.find(block.label(0));
+      called_.insert(child == module.called.end() ? nullptr : child->second->document);
     }
-    if (left_out_.empty()) left_out_ = tree.left_out;
-  }
-
-  void select_in(const TestedModule& module) {
-    const Document& document = *module.document;
-    const BlockIndex& index = *indexes_.emplace_back(BlockIndex::of(document));
-    const BlockIndex::Blocks& calls = index.starting_with(grammar::module_block.name);
-    if (calls_ == 0 && !calls.empty()) first_call_ = calls.front().address();
-    calls_ += calls.size();
-    if (Access::block_type(selector_) == "local") return select_locals(document);
-    std::string key = Access::block_type(selector_);
-    const BlockIndex::Blocks& any = index.starting_with(key);
-    const std::vector<std::string>& parts = Access::parts(selector_);
-    for (std::size_t i = 0; !any.empty() && i < any.front().label_count() && i < parts.size() &&
-                            parts[i].find_first_of("*?") == std::string::npos;
-         ++i)
-      key.append(".").append(parts[i]);
-    for (const BlockView& block : index.starting_with(key)) {
-      if (!Access::selects(selector_, names_of(block))) continue;
-      Candidate& found = found_.emplace_back(Candidate{
-          block.address(), {}, TestedValue(block, schema_of(block, document), &module, &nulls_)});
-      if (block.row() == grammar::module_block) {
-        const auto child = module.called.find(block.label(0));
-        called_.insert(child == module.called.end() ? nullptr : child->second->document);
-      }
-      if (check_.kind || block.row() == grammar::provider_block) found.type = block.label(0);
-      if (node_of(block).is_built() || !from_settings(node_of(block)).empty())
-        found.origin = joined({" (", block_place(node_of(block)), ")"});
-      // The template may have this block under another address.
-      if (const char* const file =
-              is_rendered(node_of(block)) ? loaded_file_of(node_of(block)) : nullptr;
-          file != nullptr && *file != '\0')
-        found.origin = joined({" (", text::printable(block_place(node_of(block))), ")"});
-    }
-  }
-
-  void select_locals(const Document& document) {
-    const auto add = [&](std::string_view name, const ValueReader& value) {
-      if (value.exists() && Access::selects(selector_, std::vector{name}))
-        found_.push_back({BlockAddress::of_local(name).text(),
-                          {},
-                          TestedValue(node_of(value), place_of(value).reading)});
-    };
-    const std::string& name = Access::parts(selector_).front();
-    if (name.find_first_of("*?") == std::string::npos) return add(name, document.local(name));
-    for (const ArgumentView& local : document.locals()) add(local.name, local.value);
+    if (check_.kind || block.row() == grammar::provider_block) found.type = block.label(0);
+    if (object.block.is_built() || !from_settings(object.block).empty())
+      found.origin = joined({" (", block_place(object.block), ")"});
+    // The template may have this block under another address.
+    if (const char* const file = is_rendered(object.block) ? loaded_file_of(object.block) : nullptr;
+        file != nullptr && *file != '\0')
+      found.origin = joined({" (", text::printable(block_place(object.block)), ")"});
+    return found;
   }
 
   [[nodiscard]] SchemaItem schema_of(const BlockView& block, const Document& document) const {
@@ -279,7 +264,8 @@ class SubjectSearch {
     const testing::Selector any = testing::blocks(Access::block_type(selector_));
     SubjectSearch everything(subject_, any);
     const TestedModule own{&subject_.document()};
-    everything.select_in(own);
+    for (const NamedObject& one : BlockFinder(*own.document).find_declared(Access::pattern(any)))
+      everything.found_.push_back(everything.candidate_of(one, own));
     const std::string wanted = Access::wanted(selector_);
     const Candidate* nearest = nullptr;
     SimilarNames similar(wanted);
@@ -307,19 +293,13 @@ class SubjectSearch {
   const testing::Selector& selector_;
   GuardCheck check_{};
   std::vector<Candidate> found_{};
-  std::string left_out_{};
   /// The modules of the selected calls. Null stands for those that were not read.
   std::set<const Document*> called_{};
-  /// The module calls in the searched modules.
-  std::size_t calls_ = 0;
-  std::string first_call_{};
 
   // The storage that the candidates refer to.
-  std::shared_ptr<const ModuleTrees> trees_{};
+  std::optional<SearchedModules> modules_{};
   std::shared_ptr<const SubjectSecrets> secrets_{};
-  TestedModule scope_{};
   NullSearch nulls_{};
-  std::vector<std::shared_ptr<const BlockIndex>> indexes_{};
 };
 
 }  // namespace tfpp::detail

@@ -151,6 +151,7 @@ class DataSearch {
     return {.kind = selects_providers() ? std::nullopt : std::optional(SchemaKind::data_source),
             .type = has_type ? parts.front() : "",
             .name = has_type && parts.size() == 1 ? "*" : parts.back(),
+            .has_name = parts.size() > 1,
             .schemas = schemas_in(plans_),
             .body = {.is_in_plan = true},
             .attribute = Access::attribute(selector_)};

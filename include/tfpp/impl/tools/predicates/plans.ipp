@@ -66,7 +66,7 @@ TFPP_INLINE Verdict has_diagnostic(const detail::TestedPlans& plan, std::string_
                                    std::string_view address) {
   Diagnostics found;
   for (const auto& [root, one] : plan.all()) found.add(one->diagnostics);
-  return has_diagnostic(found, rule, address);
+  return detail::judge_diagnostics(found, rule, address, detail::UserRule::none);
 }
 
 TFPP_INLINE std::size_t exempt(Plan& plan, std::string_view pattern) {
