@@ -158,6 +158,28 @@ BOOST_AUTO_TEST_CASE(a_closed_account_covers_the_buckets_that_are_left_out) {
                  .undecided());
 }
 
+BOOST_AUTO_TEST_CASE(a_bucket_needs_its_own_block_if_that_of_the_account_is_in_doubt) {
+  const auto closed_if = [](const std::string& on) {
+    return "block_public_acls = " + on + "\nblock_public_policy = " + on + "\n}\n";
+  };
+  const std::string account = "resource aws_s3_account_public_access_block all {\n";
+  const std::string own =
+      "resource aws_s3_bucket_public_access_block logs {\nbucket = aws_s3_bucket.logs.id\n" +
+      closed_if("true");
+  const std::string other_account = R"(
+    provider aws { profile = terraform.workspace == "prod" ? "prod" : null }
+    provider aws { alias = "west" }
+    resource aws_s3_bucket logs { provider = aws.west }
+  )";
+  for (const std::string& text :
+       {"variable strict {}\nresource aws_s3_bucket logs {}\n" + account + closed_if("var.strict"),
+        other_account + account + closed_if("true")}) {
+    BOOST_TEST(buckets_are_private(stack_of(text + own)));
+    const Verdict open = buckets_are_private(stack_of(text));
+    BOOST_TEST((fails(open) && says(open, "aws_s3_bucket.logs")), open);
+  }
+}
+
 BOOST_AUTO_TEST_CASE(the_range_of_a_vpc_is_not_the_internet_and_decides_nothing_else) {
   const std::string vpc = "data aws_vpc v {}\n";
   const std::string range = "data.aws_vpc.v.cidr_block";

@@ -66,7 +66,7 @@ inline Verdict in_each_root(const Stack& stack, Verdict (*guard)(const Plan&)) {
     const Verdict own = guard(plan);
     const std::string message = "in " + root + ": " + own.message();
     parts.push_back(own.undecided() ? Verdict::cannot_tell(message)
-                                    : Verdict(static_cast<bool>(own), message));
+                                    : Verdict(own.passed(), message));
   }
   return require("each root follows the rule", parts);
 }
@@ -187,16 +187,17 @@ inline Verdict buckets_are_private(const Stack& stack) {
                            {"profile", absent()},
                            {"access_key", absent()}}));
     const auto account_of = [&](const ResourceChange& one) {
-      return has(plan, creates(one.address).where_provider(in_usual_account)) ? "" : one.provider;
+      const Verdict is_usual = has(plan, creates(one.address).where_provider(in_usual_account));
+      return is_usual.passed() ? "" : one.provider;
     };
     std::set<std::string> closed;
     for (const ResourceChange& one : plan.changes)
       if (one.type == "aws_s3_account_public_access_block" &&
-          has(plan, creates(one.address), acls, policy))
+          has(plan, creates(one.address), acls, policy).passed())
         closed.insert(account_of(one));
     // With a single account, this also covers the buckets that the plan leaves out.
-    if (!closed.empty() &&
-        (count_is(plan, providers("aws"), 1) || all(plan, providers("aws"), in_usual_account)))
+    if (!closed.empty() && (count_is(plan, providers("aws"), 1).passed() ||
+                            all(plan, providers("aws"), in_usual_account).passed()))
       return Verdict(true, "the account has a public access block");
     Plan rest = plan;
     for (const ResourceChange& one : plan.changes)

@@ -79,7 +79,7 @@ void finds(Verdict (*guard)(const Stack&), std::string_view address, std::string
     }
   });
   const Verdict verdict = guard(planned(doc, schemas()));
-  BOOST_TEST((!verdict && !verdict.undecided()), verdict);
+  BOOST_TEST((!verdict.passed() && !verdict.undecided()), verdict);
 }
 
 /// Requires that `guard` passes for native syntax with `right` in place of the `@`, and that it
@@ -94,7 +94,7 @@ void tells(Verdict (*guard)(const Stack&), const std::string& text, const char* 
   BOOST_TEST_INFO_SCOPE(text);
   BOOST_TEST(verdict(right));
   const Verdict failed = verdict(wrong);
-  BOOST_TEST((!failed && !failed.undecided()), failed);
+  BOOST_TEST((!failed.passed() && !failed.undecided()), failed);
 }
 
 }  // namespace
@@ -247,7 +247,7 @@ BOOST_AUTO_TEST_CASE(plans_a_project_and_a_directory_with_variables) {
     for (const Stack& stack : {planned(project, schemas(), {{"protect", protect}}),
                                planned(saved, schemas(), {{"protect", protect}})}) {
       const Verdict verdict = databases_are_protected(stack);
-      BOOST_TEST((bool(verdict) == protect && !verdict.undecided()), verdict);
+      BOOST_TEST((verdict.passed() == protect && !verdict.undecided()), verdict);
       BOOST_TEST(!everything_has_an_owner(stack));
     }
   }
