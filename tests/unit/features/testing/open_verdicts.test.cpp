@@ -7,6 +7,9 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <algorithm>
+#include <vector>
+
 namespace open_verdicts_tests {
 
 using namespace tfpp;
@@ -30,6 +33,36 @@ BOOST_AUTO_TEST_CASE(a_condition_throws_the_message) {
   // These are what `BOOST_TEST(verdict)` and `BOOST_TEST(!verdict)` evaluate.
   BOOST_TEST(!boost::test_tools::assertion_result(verdict).p_predicate_value.get());
   BOOST_TEST(!boost::test_tools::assertion_result(!verdict).p_predicate_value.get());
+}
+
+BOOST_AUTO_TEST_CASE(a_condition_says_what_to_write_instead) {
+  const Verdict verdict = Verdict::cannot_tell("it is unknown");
+  BOOST_TEST(rejects([&] { return verdict ? 1 : 0; },
+                     {"it is unknown\na condition used", "passed() or undecided()"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_condition_throws_after_any_number_of_negations) {
+  const auto is_public = [](const Document& doc) {
+    return has(doc, resources(), with("acl", "public"));
+  };
+  const auto is_private = [&](const Document& doc) { return !is_public(doc); };
+  const std::vector<Document> all{with_module()};
+  const Verdict constant = is_public(all[0]);
+  Verdict variable = constant;
+  const auto throws = [](const auto& condition) { return rejects(condition, {"cannot tell"}); };
+  BOOST_TEST(throws([&] { return !is_private(all[0]) ? 1 : 0; }));
+  BOOST_TEST(throws([&]() -> bool { return !is_private(all[0]); }));
+  BOOST_TEST(throws([&]() -> bool { return !!is_private(all[0]); }));
+  BOOST_TEST(throws([&] { return std::all_of(all.begin(), all.end(), is_private); }));
+  BOOST_TEST(throws([&] { return std::none_of(all.begin(), all.end(), is_private); }));
+  BOOST_TEST(throws([&]() -> bool { return !!is_public(all[0]); }));
+  BOOST_TEST(throws([&]() -> bool { return !!variable; }));
+  BOOST_TEST(throws([&] { return !!constant ? 1 : 0; }));
+  BOOST_TEST(throws([&]() -> bool { return !!!constant; }));
+
+  const Document closed = Document().add(Resource("t_bucket", "a").set("acl", "private"));
+  const bool answers[] = {is_private(closed), !is_private(closed), !!is_private(closed)};
+  BOOST_TEST((answers[0] && !answers[1] && answers[2]));
 }
 
 BOOST_AUTO_TEST_CASE(a_guard_on_a_document_cannot_tell_about_its_modules) {

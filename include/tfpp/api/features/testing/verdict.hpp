@@ -47,14 +47,15 @@ class [[nodiscard]] Verdict {
   /// Returns true if the predicate passed, and false if it failed or cannot tell.
   [[nodiscard]] bool passed() const noexcept { return passed_; }
   /// Returns `passed()`.
-  /// @throws Error with the message if the verdict is `undecided`.
+  /// @throws Error that starts with the message if the verdict is `undecided`.
   [[nodiscard]] explicit operator bool() const {
-    if (undecided_) throw Error(message_);
+    if (undecided_) reject_condition();
     return passed_;
   }
   /// Returns the opposite, for `if (!verdict)` and `BOOST_TEST(!verdict)`. If the verdict is
   /// `undecided`, the condition throws and the assertion fails.
-  [[nodiscard]] detail::NegatedVerdict operator!() const;
+  template <class Self>
+  [[nodiscard]] detail::NegatedVerdict operator!(this Self&& me);
   /// Returns true if the predicate failed because it cannot tell: a value is unknown, something was
   /// left out or did not load, or an expectation is invalid.
   [[nodiscard]] bool undecided() const noexcept { return undecided_; }
@@ -76,6 +77,8 @@ class [[nodiscard]] Verdict {
   }
 
  private:
+  [[noreturn]] void reject_condition() const;
+
   bool passed_;
   std::string message_;
   bool undecided_ = false;
@@ -85,32 +88,42 @@ class [[nodiscard]] Verdict {
 
 namespace detail {
 
-/// The result of `!verdict`. Boost.Test applies `!!` to the value of each assertion, so the number
-/// of negations tells `BOOST_TEST(!verdict)`, which has three, from `if (!verdict)`.
+/// The result of `!verdict`. If the verdict cannot tell, it throws in a conversion to `bool`.
+///
+/// The exception is Boost.Test, which must report a failed assertion instead. It applies `!!` to a
+/// const lvalue and converts the result implicitly, so only that sequence yields false.
 class NegatedVerdict {
  public:
-  explicit NegatedVerdict(testing::Verdict verdict, unsigned negations = 1) noexcept
-      : verdict_(std::move(verdict)), negations_(negations) {}
+  /// How much of Boost.Test's sequence has happened.
+  enum class Negations : unsigned char { other, first, both };
+
+  template <class Operand>
+  static constexpr bool is_const_lvalue =
+      std::is_lvalue_reference_v<Operand> && std::is_const_v<std::remove_reference_t<Operand>>;
+
+  /// @param wants_pass whether it is true for a verdict that has passed
+  NegatedVerdict(testing::Verdict verdict, bool wants_pass, Negations negations) noexcept
+      : verdict_(std::move(verdict)), wants_pass_(wants_pass), negations_(negations) {}
 
   template <class Self>
   [[nodiscard]] NegatedVerdict operator!(this Self&& me) {
-    NegatedVerdict next(me.verdict_, me.negations_ + 1);
-    // The two negations of `BOOST_TEST(verdict)` have no variable between them.
-    next.is_condition_ = me.negations_ == 1 && std::is_reference_v<Self>;
-    return next;
+    Negations next = is_const_lvalue<Self> ? Negations::first : Negations::other;
+    if (!std::is_reference_v<Self> && me.negations_ == Negations::first) next = Negations::both;
+    return {me.verdict_, !me.wants_pass_, next};
   }
 
-  operator bool() const {  // NOLINT(google-explicit-constructor): `!` must give a bool
-    if (is_condition_) return static_cast<bool>(verdict_) == (negations_ == 2);
-    return !verdict_.undecided() && verdict_.passed() == (negations_ % 2 == 0);
-  }
+  // NOLINTBEGIN(google-explicit-constructor): `!` must give a bool, and EXPECT_FALSE a result.
+  operator bool() const& { return in_condition(); }
+  operator bool() const&& { return negations_ == Negations::both ? holds() : in_condition(); }
+  explicit operator bool() && { return in_condition(); }
 
   template <AssertionResult T>
-  operator T() const {  // NOLINT(google-explicit-constructor): required by EXPECT_FALSE
-    T result(static_cast<bool>(!!*this));
+  operator T() const {
+    T result(holds());
     result << verdict_.message();
     return result;
   }
+  // NOLINTEND(google-explicit-constructor)
 
   template <TextStream Stream>
   friend Stream& operator<<(Stream& stream, const NegatedVerdict& negated) {
@@ -118,15 +131,21 @@ class NegatedVerdict {
   }
 
  private:
+  [[nodiscard]] bool in_condition() const { return static_cast<bool>(verdict_) == wants_pass_; }
+  [[nodiscard]] bool holds() const { return !verdict_.undecided() && in_condition(); }
+
   testing::Verdict verdict_;
-  unsigned negations_;
-  bool is_condition_ = negations_ == 1;
+  bool wants_pass_;
+  Negations negations_;
 };
 
 }  // namespace detail
 
-inline detail::NegatedVerdict testing::Verdict::operator!() const {
-  return detail::NegatedVerdict(*this);
+template <class Self>
+detail::NegatedVerdict testing::Verdict::operator!(this Self&& me) {
+  using Negated = detail::NegatedVerdict;
+  return {me, false,
+          Negated::is_const_lvalue<Self> ? Negated::Negations::first : Negated::Negations::other};
 }
 
 }  // namespace tfpp

@@ -38,5 +38,11 @@ TFPP_INLINE Verdict Verdict::cannot_tell(std::string message) {
   return out;
 }
 
+TFPP_INLINE void Verdict::reject_condition() const {
+  throw Error(message_ +
+              "\na condition used this verdict, which is neither true nor false; to handle that "
+              "case, test passed() or undecided()");
+}
+
 }  // namespace testing
 }  // namespace tfpp
