@@ -105,6 +105,94 @@ BOOST_AUTO_TEST_CASE(the_rule_tells_a_wrong_template_from_a_wrong_value) {
 })") == "failed-condition : Add a disk.");
 }
 
+/// Returns `RULE PATH` for each problem of a template that has no validations.
+std::string blame_for(const std::string& body, const Object& values) {
+  const Document model = load(R"(
+    variable n { default = 1 }
+    variable queues {
+      type    = number
+      default = 1
+    }
+    variable text {
+      type    = string
+      default = "small"
+    }
+    variable zones {
+      type    = list(string)
+      default = []
+    }
+    variable disks {
+      type    = map(object({ size = number, kind = optional(string) }))
+      default = {}
+    }
+    locals {
+      sizes = { small = { cpu = 1 }, large = { cpu = 2 } }
+      size  = local.sizes[var.text]
+      zones = [for zone in var.zones : upper(zone)]
+    }
+    resource t_a r {
+)" + body + "\n}",
+                              {.name = "t.tf"})
+                             .value();
+  const auto blame_in = [&](const Document& form) {
+    std::string out;
+    for (const std::string& line : problems_of([&] { return render_template(form, values); }))
+      out += line.substr(0, line.find(':') + 1);
+    return out;
+  };
+  BOOST_TEST(blame_in(load(to_json(model)).value()) == blame_in(model), body);
+  return blame_in(model);
+}
+
+BOOST_AUTO_TEST_CASE(a_value_is_blamed_if_another_of_its_type_could_succeed) {
+  const auto blames = [](const char* body, const char* name, const Value& value) {
+    BOOST_TEST_INFO_SCOPE(body);
+    BOOST_TEST(blame_for(body, {{name, value}}) ==
+               "invalid-variable-value " + std::string(name) + ':');
+  };
+  for (const Value& count : {Value(-1), Value(1.5), Value(nullptr)})
+    blames("count = var.queues", "queues", count);
+  blames("v = var.queues + 1", "queues", nullptr);
+  blames("v = var.n.size", "n", 1);
+  blames("v = 1", "text", "huge");
+  blames("v = lookup({ a = 1 }, var.text)", "text", "large");
+  blames(R"(v = index(["a"], var.text))", "text", "large");
+  blames(R"(v = format("%d", var.text))", "text", "large");
+  blames(R"(v = "a${cidrsubnet(var.text, 8, 1)}")", "text", "large");
+  blames(R"(v = cidrsubnet("10.0.0.0/16", 1, var.queues))", "queues", 9);
+  blames(R"(v = cidrhost("10.0.0.0/30", var.queues))", "queues", 9);
+  blames("v = var.zones[0]", "zones", List{});
+  blames("v = local.zones[0]", "zones", List{});
+  blames("v = element(var.zones, 0)", "zones", List{});
+  blames("v = slice(var.zones, 0, 3)", "zones", List{"a"});
+  blames("v = { for zone in var.zones : zone => 1 }", "zones", List{"a", "a"});
+  blames("v = [for zone in var.zones : local.sizes[zone]]", "zones", List{"a"});
+  blames("for_each = var.disks", "disks", nullptr);
+  blames("dynamic d {\nfor_each = var.zones\ncontent { v = tonumber(d.value) }\n}", "zones",
+         List{"a"});
+  blames("b {\ndynamic d {\nfor_each = var.zones\ncontent {}\n}\n}", "zones", nullptr);
+  BOOST_TEST(blame_for("v = var.queues > 1 ? var.zones[0] : null", {{"queues", 2}}) ==
+             "invalid-variable-value zones:");
+}
+
+BOOST_AUTO_TEST_CASE(the_template_is_blamed_if_an_expression_fails_for_every_value) {
+  const Object values{{"queues", 1},
+                      {"text", "large"},
+                      {"zones", List{"a"}},
+                      {"disks", Object{{"a", Object{{"size", 1}}}}}};
+  for (const char* body :
+       {"v = var.text.size", "v = upper(var.zones)", "v = var.zones.first", "count = var.zones",
+        "count = -1", "for_each = var.zones", "v = var.disks.a.sise", "v = local.size.cpuu",
+        "v = local.sizes[var.text].cpuu", R"(v = "${var.text}${local.sizes.huge}")",
+        "v = var.queues > 0 ? local.sizes.huge : null", "v = [for disk in var.disks : disk.sise]",
+        R"(v = cidrsubnet("10.0/16", 8, var.queues))", "v = upper(var.text, 1)",
+        "for_each = var.disks\nv = each.value.sise",
+        "dynamic d {\nfor_each = var.text\ncontent {}\n}",
+        "dynamic d {\nfor_each = var.disks\ncontent { v = d.value.sise }\n}"})
+    BOOST_TEST(blame_for(body, values) == "invalid-template :",
+               body << ' ' << blame_for(body, values));
+}
+
 BOOST_AUTO_TEST_CASE(a_validation_blames_the_caller_only_if_it_rejects_a_given_value) {
   const auto with_condition = [](const std::string& condition, const char* name) {
     const Document model =

@@ -265,10 +265,11 @@ class BlockRenderer {
     const CommentedItem for_each = for_each_of(block);
     TermPart collection = arguments_.reduce(block, for_each);
     Term& all = collection.term;
-    if (const std::optional<Finding> finding = check_dynamic_for_each(all.value)) {
-      if (arguments_.is_certainly_evaluated()) RenderErrors::reject(finding);
+    if (arguments_.is_certainly_evaluated())
+      errors_.reject_value(all.value, for_each.item.as_argument(), &check_dynamic_for_each);
+    if (const std::optional<Finding> finding = check_dynamic_for_each(all.value))
       set_failure(all, *finding);
-    }
+    const RenderErrors::InDynamicBlock inside(errors_, block);
     if (all.failure || arguments_.needs_guard(block, for_each.item.as_argument(), all))
       return render_with_iterator(out, block, for_each, collection);
     if (is_empty_collection(all.value) || known_.are_all_empty(block, for_each, all)) return;
@@ -313,7 +314,8 @@ class BlockRenderer {
     const CommentedItem for_each = for_each_of(dynamic);
     const Term all = arguments_.reduce(dynamic, for_each).term;
     if (arguments_.is_certainly_evaluated())
-      RenderErrors::reject(check_dynamic_for_each(all.value));
+      errors_.reject_value(all.value, for_each.item.as_argument(), &check_dynamic_for_each);
+    const RenderErrors::InDynamicBlock inside(errors_, dynamic);
     if (is_empty_collection(all.value) || known_.are_all_empty(dynamic, for_each, all)) return true;
     const Term* const container = known_collection_of(all);
     if (container == nullptr) return false;

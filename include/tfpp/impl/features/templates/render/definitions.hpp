@@ -136,7 +136,7 @@ class Definitions {
     definition.reduced = reduce_argument(scope_, definition.block, definition.item);
     const Term& term = definition.reduced.term;
     errors.reject_failure(term);
-    if (!definition.is_local()) return decide_instances(definition);
+    if (!definition.is_local()) return decide_instances(definition, errors);
     locals_.push_back(&definition);
     if (inputs_.is_kept(definition.address))
       return scope_.define(definition.address, {kept_reference(term)});
@@ -144,25 +144,28 @@ class Definitions {
     if (term.value.weight() <= scope_.steps()) scope_.define(definition.address, {term});
   }
 
-  void decide_instances(Definition& definition) {
+  void decide_instances(Definition& definition, const RenderErrors& errors) {
     Term& term = definition.reduced.term;
+    const ArgumentRef argument = definition.item.item.as_argument();
     EvaluatedValue size = term.value;
     EvaluatedValue nothing = EvaluatedValue::object({});
     if (definition.role() == grammar::Role::count) {
-      RenderErrors::reject(check_count(term.value, /*may_be_ephemeral=*/true));
+      errors.reject_value(term.value, argument, [](const EvaluatedValue& count) {
+        return check_count(count, /*may_be_ephemeral=*/true);
+      });
       size = unmarked(value_as(term, EvaluatedType::number()));
       if (size.is_known() && term.depends_on_values)
         term = mark_dependent_and_fold(constant_term(size));
       nothing = EvaluatedValue::tuple({});
     } else if (definition.role() == grammar::Role::enabled) {
-      RenderErrors::reject(check_enabled(term.value));
+      errors.reject_value(term.value, argument, &check_enabled);
       if (const std::optional<bool> is_on = truth_of(term))
         size = EvaluatedValue::count(*is_on ? 1 : 0);
       nothing = EvaluatedValue::null();
     } else if (definition.role() == grammar::Role::import_for_each) {
-      RenderErrors::reject(check_import_for_each(term.value));
+      errors.reject_value(term.value, argument, &check_import_for_each);
     } else if (!is_empty_collection(term.value)) {
-      RenderErrors::reject(check_for_each(term.value));
+      errors.reject_value(term.value, argument, &check_for_each);
     } else if (term.depends_on_values && term.value.kind() == EvaluatedKind::tuple) {
       // It may have been a set by the type of a dropped branch, and Terraform rejects a tuple.
       term = mark_dependent_and_fold(object_term({}));

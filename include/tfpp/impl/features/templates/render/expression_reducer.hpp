@@ -134,8 +134,8 @@ class ExpressionReducer final : public Reduction {
           with_marks(EvaluatedValue::unknown(term.value.type()), EvaluatedMarks::sensitive);
     if (name == "element" && !term.failure && !node.expands() && !node.empty() &&
         is_empty_collection(term.part(0).value))
-      set_failure(term, {rules::function_error, "element needs a list that is not empty."},
-                  source().stored());
+      set_failure(term, failure_at(node, {rules::function_error,
+                                          "element needs a list that is not empty."}));
     term.is_impure |= function_traits(name).is_impure;
     term.prefers_expression |= name == "jsonencode";
     for (const TermPart& argument : term.parts())

@@ -111,7 +111,7 @@ class LoopReducer {
 
   void fail(const Finding& finding) {
     Term failed;
-    set_failure(failed, finding, reduction_.source().stored());
+    set_failure(failed, reduction_.failure_at(node_, finding));
     failure_ = failed.failure;
   }
 

@@ -88,7 +88,9 @@ class MetaBlockWriter {
       value = as_written(argument.value());
     } else if (reading != grammar::Reading::expression) {
       const Term term = arguments_.reduce(content, item).term;
-      RenderErrors(context_.variables, content).reject_failure(term);
+      RenderErrors errors(context_.variables, content);
+      errors.visit(argument);
+      errors.reject_failure(term);
       if (term.value.is_null()) return;
       value = decided(argument.name(), reading, term);
     }

@@ -40,6 +40,10 @@ class Reduction : private EvaluationHooks {
     return term;
   }
 
+  [[nodiscard]] TermFailure failure_at(const SyntaxNode& node, const Finding& finding) const {
+    return {{finding}, source_, node.index()};
+  }
+
   /// Has the evaluator compute the value of `node` from those of its operands, the parts of `term`.
   /// @param named for a reference, the value of its name
   Term evaluated(const SyntaxNode& node, Term term, const ReferencedValue& named = {}) {
@@ -58,7 +62,7 @@ class Reduction : private EvaluationHooks {
     term.value = outcome.value;
     if (!outcome.failed() && has_guessed_type(node, term))
       term.value = with_marks(EvaluatedValue(), marks_of(term.value));
-    if (outcome.failed()) set_failure(term, outcome.problems.front().finding(), source_->stored());
+    if (outcome.failed()) note_failure(node, outcome.problems.front(), term);
     return at(node, std::move(term));
   }
 
@@ -81,6 +85,16 @@ class Reduction : private EvaluationHooks {
   }
 
  private:
+  void note_failure(const SyntaxNode& node, const EvaluationProblem& problem, Term& term) const {
+    TermFailure failure = failure_at(node, problem.finding());
+    for (std::size_t i = term.content ? term.parts().size() : 0; i-- > 0;) {
+      const TermFailure* const inner = term.part(i).failure.get();
+      if (inner != nullptr && inner->source == source_ && inner->problem.detail == problem.detail)
+        failure.node = inner->node;
+    }
+    set_failure(term, std::move(failure));
+  }
+
   /// Like Terraform, the evaluator gives some unknown results a type that they may not have once
   /// they are known: `merge` counts the attributes of an object that turns out to be null.
   static bool has_guessed_type(const SyntaxNode& node, const Term& term) {

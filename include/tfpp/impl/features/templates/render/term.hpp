@@ -53,8 +53,9 @@ struct TermComment {
 
 struct TermFailure {
   EvaluationProblem problem;
-  /// The stored expression that has the problem.
-  ValueRef at{};
+  /// The expression that has the problem, if it is known, and its innermost part that fails.
+  std::shared_ptr<const ExpressionSource> source{};
+  SyntaxIndex node = no_node;
 };
 
 struct TermContent;
@@ -169,9 +170,12 @@ inline Term term_of(TermForm form, TermContent content) {
   return out;
 }
 
-inline void set_failure(Term& term, const Finding& finding, ValueRef at = {}) {
-  term.failure = std::make_shared<const TermFailure>(TermFailure{{finding}, at});
+inline void set_failure(Term& term, TermFailure failure) {
+  term.failure = std::make_shared<const TermFailure>(std::move(failure));
   term.cannot_fail = false;
+}
+inline void set_failure(Term& term, const Finding& finding) {
+  set_failure(term, TermFailure{{finding}});
 }
 
 inline void set_equivalent(Term& term, const Term& target) {

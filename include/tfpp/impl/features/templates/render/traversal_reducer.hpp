@@ -79,8 +79,8 @@ class TraversalReducer {
   void note_missing_element(Term& out, const Term& collection, Place place) const {
     const bool is_index = steps_[place.step].kind() == SyntaxKind::index;
     if (out.failure || !is_index || !is_empty_collection(collection.value)) return;
-    set_failure(out, {rules::invalid_index, "The collection is empty."},
-                reduction_.source().stored());
+    set_failure(out,
+                reduction_.failure_at(node_, {rules::invalid_index, "The collection is empty."}));
   }
 
   /// Returns whether all steps from `place` on are attributes that certainly exist.
