@@ -135,11 +135,12 @@ BOOST_AUTO_TEST_CASE(an_expression_is_not_certainly_set_if_the_configuration_can
       map  = { a = "x", b = null }
     })";
   for (const std::string value :
-       {"var.none", "local.none", "local.map.b", "var.shape.b",
-        R"(var.shape != null ? var.shape.b : "x")", R"(var.none == null ? var.none : "x")",
-        R"(zipmap(["a"], [var.none]).a)", R"(jsondecode("null"))", R"(jsondecode("[null]")[0])",
-        R"(var.some == "y" ? "a" : null)", R"(try(local.map.c, null))"})
+       {"var.none", "local.none", "var.shape.b", R"(var.shape != null ? var.shape.b : "x")",
+        R"(var.none == null ? var.none : "x")", R"(zipmap(["a"], [var.none]).a)",
+        R"(jsondecode("null"))", R"(jsondecode("[null]")[0])", R"(var.some == "y" ? "a" : null)",
+        R"(try(local.map.c, null))"})
     BOOST_TEST(matches("name = " + value, with("name"), more) == "??nn", value);
+  BOOST_TEST(matches("name = local.map.b", with("name"), more) == "nnnn");
   for (const std::string value : {"var.some", "local.map.a", "var.shape.a", R"(upper(var.some))",
                                   R"(var.none != null ? var.none : "x")"})
     BOOST_TEST(matches("name = " + value, with("name"), more) == "yyyy", value);

@@ -4,7 +4,6 @@
 #include <tfpp/api/features/testing/matchers.hpp>
 #include <tfpp/impl/features/testing/match_record.hpp>
 
-#include <algorithm>
 #include <functional>
 #include <string>
 #include <utility>
@@ -16,22 +15,15 @@ namespace tfpp::detail {
 /// without the members that are not set.
 struct KnownPlace {
   const TestedValue& source;
-
-  /// Returns whether all subjects agree on the value.
-  static bool is_known(const TestedValue& place) {
-    if (place.form() == Found::unknown || !place.doubt().empty() || !place.has_known_order())
-      return false;
-    if (place.form() == Found::list) return std::ranges::all_of(place.elements(), is_known);
-    return std::ranges::all_of(place.members(), [](const TestedValue::Member& member) {
-      const bool is_generator =
-          member.name == grammar::dynamic_block.name && !member.place.is_in_plan();
-      return !member.computed_key && !is_generator &&
-             (member.place.form() == Found::unset || is_known(member.place));
-    });
-  }
+  /// Is cleared unless all subjects agree on the value.
+  bool& is_known;
 
   friend void emit_value(ValueSink& sink, const KnownPlace& known) {
-    const TestedValue& place = known.source;
+    if (!known.is_known) return sink.null();
+    const TestedValue place = known.source.resolved();
+    known.is_known =
+        place.form() != Found::unknown && place.doubt().empty() && place.has_known_order();
+    if (!known.is_known) return sink.null();
     const EvaluatedValue& value = place.primitive();
     if (place.form() == Found::boolean) return sink.boolean(value.as_bool());
     if (place.form() == Found::text) return sink.text(value.as_string(), false);
@@ -39,15 +31,21 @@ struct KnownPlace {
       return sink.number(value.as_number().text());
     if (place.form() == Found::list || Shape::is_sequence(place.type())) {
       sink.begin_list();
-      for (const TestedValue& element : place.elements()) emit_value(sink, KnownPlace{element});
+      for (const TestedValue& element : place.elements())
+        emit_value(sink, KnownPlace{element, known.is_known});
       return sink.end_list();
     }
     if (place.form() != Found::object) return sink.null();
     sink.begin_object();
     for (const TestedValue::Member& member : place.members()) {
-      if (member.place.form() == Found::unset) continue;
+      if (member.computed_key ||
+          (member.name == grammar::dynamic_block.name && !place.is_in_plan()))
+        known.is_known = false;
+      if (!known.is_known) break;
+      const TestedValue part = member.place.resolved();
+      if (part.form() == Found::unset) continue;
       sink.key(member.name);
-      emit_value(sink, KnownPlace{member.place});
+      emit_value(sink, KnownPlace{part, known.is_known});
     }
     sink.end_object();
   }
@@ -64,8 +62,10 @@ class CallableRule final : public MatcherRule {
   void match(const TestedValue& place, MatchRecord& record) const override {
     if (place.form() == Found::unset || place.form() == Found::null)
       return record.reject(description_, place);
-    if (!KnownPlace::is_known(place)) return record.doubt(description_, place.wording());
-    const Value value(KnownPlace{place});
+    // The caller tries each possible value of an expression.
+    bool is_known = place.form() != Found::unknown;
+    const Value value(KnownPlace{place, is_known});
+    if (!is_known) return record.doubt(description_, place.wording());
     const Answer answer = ask_(ValueReader(node_of(value), {}));
     if (answer == Answer::no) record.fail(description_, place.wording());
     if (answer == Answer::open) record.doubt(description_, place, "the callable cannot tell");
@@ -87,7 +87,8 @@ class CaptureRule final : public MatcherRule {
 
   [[nodiscard]] Wanted wanted() const override { return Wanted::anything; }
   void match(const TestedValue& place, MatchRecord& record) const override {
-    const bool has_value = place.value() && !(place.is_in_plan() && place.is_expression());
+    const bool has_value =
+        place.value() && !place.is_open_merge() && !(place.is_in_plan() && place.is_expression());
     std::function<void()> assign = has_value ? read_(place.reader()) : nullptr;
     if (assign) return record.capture(std::move(assign));
     if (place.form() == Found::unset) return record.reject(description(), place);

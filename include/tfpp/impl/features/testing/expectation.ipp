@@ -39,6 +39,11 @@ TFPP_INLINE void Expectation::follow(const detail::TestedValue& from, std::size_
   detail::TestedValue at = from;
   std::string hint;
   for (; step < steps_.size(); ++step) {
+    const auto follow_one = [&](const detail::TestedValue& value, detail::MatchRecord& attempt) {
+      follow(value, step, attempt);
+    };
+    if (auto agreed = record.agreed(at.possible_values(), follow_one))
+      return record.take(std::move(*agreed));
     if (follow_dotted_key(at, step, record)) return;
     detail::TestedValue below = at.at(steps_[step]);
     const bool is_missing = below.form() == detail::Found::unset && !below.value();

@@ -6,7 +6,7 @@
 #include <tfpp/impl/features/testing/json_secrets.hpp>
 #include <tfpp/impl/features/testing/match_record.hpp>
 #include <tfpp/impl/features/testing/partial_json.hpp>
-#include <tfpp/impl/language/syntax/printer.hpp>
+#include <tfpp/impl/features/testing/syntax_value.hpp>
 #include <tfpp/impl/load/parse_value.hpp>
 #include <tfpp/load.hpp>
 
@@ -16,57 +16,6 @@
 #include <utility>
 
 namespace tfpp::detail {
-
-/// Presents a syntax node as a value. Object and tuple constructors become objects and lists; nodes
-/// that need evaluation remain expressions.
-struct SyntaxValue {
-  SyntaxNode node;
-  const SyntaxTree& tree;
-
-  [[nodiscard]] Expr expression() const {
-    text::ShortText out;
-    SyntaxPrinter<text::ShortText>(out, tree).print(node);
-    return from_native(std::move(out), precedence_of(node));
-  }
-
-  /// The parser's depth limit bounds the recursion.
-  friend void emit_value(ValueSink& sink, const SyntaxValue& value) {
-    const SyntaxNode& at = value.node;
-    switch (at.kind()) {
-      case SyntaxKind::null:
-        return sink.null();
-      case SyntaxKind::boolean:
-        return sink.boolean(at.text() == "true");
-      case SyntaxKind::number:
-        return sink.number(at.text());
-      case SyntaxKind::text:
-        return sink.text(at.text(), false);
-      case SyntaxKind::tuple:
-        sink.begin_list();
-        for (const SyntaxNode element : at) emit_value(sink, SyntaxValue{element, value.tree});
-        return sink.end_list();
-      case SyntaxKind::object:
-        return emit_members(sink, value);
-      default:
-        return sink.expression(value.expression().view());
-    }
-  }
-
- private:
-  static void emit_members(ValueSink& sink, const SyntaxValue& object) {
-    sink.begin_object();
-    for (SyntaxNode::Iterator at = object.node.begin(); at != object.node.end(); ++at) {
-      const SyntaxNode key = *at;
-      if (key.kind() == SyntaxKind::text) {
-        sink.key(key.text());
-      } else {
-        sink.key(SyntaxValue{key, object.tree}.expression().view());
-      }
-      emit_value(sink, SyntaxValue{*++at, object.tree});
-    }
-    sink.end_object();
-  }
-};
 
 /// Matches the JSON inside a string, a template or a `jsonencode` call.
 class JsonRule final : public MatcherRule {
@@ -103,7 +52,7 @@ class JsonRule final : public MatcherRule {
     if (!is_encoded) return record.reject(description(), place);
     const Value content(SyntaxValue{*root.begin(), tree});
     const ParsedSyntax source = parse_for_secrets(node_of(place.reader()));
-    match_content(TestedValue(node_of(content), grammar::Reading::expression),
+    match_content(place.decoded(node_of(content), grammar::Reading::expression),
                   JsonSecrets::of_call(place, source, node_of(content)), record);
   }
 
@@ -138,7 +87,7 @@ class JsonRule final : public MatcherRule {
         is_template ? grammar::Reading::expression : grammar::Reading::literal_data;
     const ParsedValue parsed = parse_value(text, reading);
     if (parsed) {
-      const TestedValue content(parsed.value(), reading);
+      const TestedValue content = place.decoded(parsed.value(), reading);
       return match_content(content, JsonSecrets::of_text(place, content.reader(), text), record);
     }
     if (is_template && match_known_parts(place, record)) return;

@@ -260,8 +260,8 @@ class OneOrManyRule final : public MatcherRule {
     if (Access::wanted(one_) != Wanted::list) return Access::match(many_, place, record);
     // The value itself is a list.
     const std::vector<TestedValue> found = place.elements();
-    Access::match((!found.empty() && found.front().form() == Found::list ? many_ : one_), place,
-                  record);
+    Access::match((!found.empty() && found.front().resolved().form() == Found::list ? many_ : one_),
+                  place, record);
   }
   [[nodiscard]] std::string description() const override {
     return shortened(one_.description() + ", or a list containing it");

@@ -14,6 +14,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -71,6 +72,25 @@ class MatchRecord {
     for (Mismatch& mismatch : attempt.mismatches_) mismatches_.push_back(std::move(mismatch));
     for (Part& part : attempt.parts_) parts_.push_back(std::move(part));
     for (auto& capture : attempt.captures_) captures_.push_back(std::move(capture));
+  }
+
+  /// Returns the outcome that all of the possible `values` of an expression share. Returns nothing
+  /// if there are none, or if the expression itself says more about why the match cannot tell.
+  [[nodiscard]] std::optional<MatchRecord> agreed(
+      const std::vector<TestedValue>& values,
+      FunctionRef<void(const TestedValue&, MatchRecord&)> match) const {
+    std::optional<MatchRecord> first;
+    for (const TestedValue& value : values) {
+      MatchRecord own = attempt();
+      match(value, own);
+      const bool is_decided = own.matches() || own.differs();
+      if (values.size() == 1 && (is_decided || !value.is_open_merge())) return own;
+      if (!is_decided || (own.matches() && own.has_captures()) ||
+          (first && first->matches() != own.matches()))
+        return std::nullopt;
+      if (!first) first = std::move(own);
+    }
+    return first;
   }
 
   /// Appends a name or an index to the current path while `f()` runs.

@@ -70,6 +70,14 @@ TFPP_INLINE void Matcher::match(const detail::TestedValue& place,
       }
       break;
   }
+  // The expression as it is written comes first, because a test may name it.
+  if (!own.matches() && !own.differs()) {
+    const auto match_one = [this](const detail::TestedValue& value, detail::MatchRecord& attempt) {
+      match(value, attempt);
+    };
+    if (auto agreed = record.agreed(place.possible_values(), match_one))
+      return record.take(std::move(*agreed));
+  }
   if (place.is_sensitive() && !own.matches()) own.conceal(description(), place);
   if (!own.matches()) own.hide_expected(place);
   if (!own.matches()) own.note_doubt(place);

@@ -29,6 +29,8 @@ class RegexRule final : public MatcherRule {
   [[nodiscard]] Wanted wanted() const override { return Wanted::text; }
   void match(const TestedValue& place, MatchRecord& record) const override {
     try {
+      if (!place.spellings().empty() && asks_about_source())
+        return match_unknown(place.as_written(), record);
       if (place.form() == Found::text) return match_text(place, record);
       match_unknown(place, record);
     } catch (const std::runtime_error& error) {
@@ -60,6 +62,9 @@ class RegexRule final : public MatcherRule {
     if (known && matches_any_result(*known)) return;
     const bool has_source = place.is_expression() && !place.is_in_plan();
     if (has_source && (asks_about_source() || spells_out(place)) && is_in(source_of(place))) return;
+    if (has_source && asks_about_source() &&
+        may_stand_for_source(place, [this](const std::string& text) { return is_in(text); }))
+      return record.doubt(description(), place, other_source_matches);
     if ((has_source && asks_about_source()) || (known && rules_out_start(known->pieces.front())))
       return record.fail(description(), place.text_with_pieces());
     if (!has_source) return record.doubt(description(), place.wording());

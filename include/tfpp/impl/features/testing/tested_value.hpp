@@ -13,7 +13,9 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -23,6 +25,8 @@ namespace tfpp::detail {
 
 struct TestedSecrets;
 class NullSearch;
+struct PossibleValue;
+class PossibleValues;
 struct TestedModule;
 
 /// Prepares a value for a message: hides its passwords, and truncates it at a character boundary.
@@ -94,7 +98,9 @@ class TestedValue {
   /// Creates a place where there is certainly nothing.
   TestedValue() = default;
   /// Creates the place of plain data, in which null is a value like any other.
-  TestedValue(ValueRef value, grammar::Reading reading) { hold(value, reading); }
+  /// @param module For a local value, the module that has it. See the constructor for blocks.
+  TestedValue(ValueRef value, grammar::Reading reading, const TestedModule* module = nullptr,
+              NullSearch* nulls = nullptr);
   /// Creates the place of a string, number or bool that no document holds.
   explicit TestedValue(EvaluatedValue primitive) { hold(std::move(primitive)); }
   /// Creates the place of an object in a plan. `marks` must outlive it.
@@ -153,6 +159,22 @@ class TestedValue {
   /// Returns true if it is sensitive only because some literals in its expression are.
   [[nodiscard]] bool has_only_secret_pieces() const noexcept { return has_secret_pieces_; }
 
+  /// Returns what this expression may turn out to be, as far as local values, `merge` and the
+  /// branches of conditionals say. Returns nothing if they say no more than this place does.
+  [[nodiscard]] std::vector<TestedValue> possible_values() const;
+  /// Returns the only one of `possible_values`, or else this place.
+  [[nodiscard]] TestedValue resolved() const;
+  /// For one of `possible_values`, returns the place that it was taken from. Otherwise this place.
+  [[nodiscard]] const TestedValue& as_written() const noexcept;
+  /// For one of `possible_values`, returns the expressions that lead to it.
+  [[nodiscard]] std::span<const ValueRef> spellings() const noexcept;
+  /// Returns true for the result of a `merge` that may have more keys than are known.
+  [[nodiscard]] bool is_open_merge() const;
+  /// Returns whether `expression` may be a part of what is written here, or of its local values.
+  [[nodiscard]] bool may_include(ValueRef expression) const;
+  /// Returns the place of the data that this string encodes. It may use the same local values.
+  [[nodiscard]] TestedValue decoded(ValueRef content, grammar::Reading reading) const;
+
   /// Follows one path step. The result is unknown if the step does not fit. Linear.
   [[nodiscard]] TestedValue at(const PathStep& step) const;
   /// Looks up an object member, an argument, a nested block type or a block label. Linear.
@@ -180,6 +202,22 @@ class TestedValue {
   [[nodiscard]] std::string nearest_name(std::string_view name) const;
 
  private:
+  struct Origin;
+  /// How the expressions here reach their local values.
+  struct Definitions {
+    const Document* module = nullptr;
+    /// Those of `module`, which differ from `secrets_` inside JSON text.
+    const TestedSecrets* secrets = nullptr;
+    /// Whether the schema makes whatever they define sensitive.
+    bool are_sensitive = false;
+    /// Owns the nodes that no document has. It is null until an expression is followed.
+    std::shared_ptr<PossibleValues> values{};
+    /// How many expressions were followed on the way here. A list may contain itself.
+    std::size_t depth = 0;
+  };
+
+  [[nodiscard]] TestedValue with_value(PossibleValue value, const Definitions& definitions) const;
+
   /// Returns an empty place inside this one.
   [[nodiscard]] TestedValue part(SchemaType type, SchemaItem item = {}) const;
   [[nodiscard]] TestedValue named_part(std::string_view name) const;
@@ -239,6 +277,8 @@ class TestedValue {
   /// Whether it is sensitive only because some of its lines have a password.
   bool has_password_ = false;
   bool has_secret_pieces_ = false;
+  /// Is set for one of `possible_values`.
+  std::shared_ptr<const Origin> origin_{};
 
   // Parts inherit these.
 
@@ -252,6 +292,7 @@ class TestedValue {
   const TestedModule* module_ = nullptr;
   NullSearch* nulls_ = nullptr;
   BlockRef top_{};
+  Definitions definitions_{};
 };
 
 /// A member of an object or body.

@@ -12,6 +12,8 @@
 #include <tfpp/impl/evaluate/convert.hpp>
 #include <tfpp/impl/evaluate/text_parts.hpp>
 #include <tfpp/impl/features/check/module/null_search.hpp>
+#include <tfpp/impl/features/testing/expression_search.hpp>
+#include <tfpp/impl/features/testing/possible_values.hpp>
 #include <tfpp/impl/features/testing/shape.hpp>
 #include <tfpp/impl/features/testing/tested_secrets.hpp>
 #include <tfpp/impl/features/testing/tested_value.hpp>
@@ -38,6 +40,19 @@ TFPP_INLINE std::optional<EvaluatedValue> converted_to(const EvaluatedValue& val
 
 // Making places.
 
+struct TestedValue::Origin {
+  TestedValue written;
+  PossibleValue value;
+};
+
+TFPP_INLINE TestedValue::TestedValue(ValueRef value, grammar::Reading reading,
+                                     const TestedModule* module, NullSearch* nulls)
+    : module_(module),
+      nulls_(nulls),
+      definitions_{.module = module == nullptr ? nullptr : module->document} {
+  hold(value, reading);
+}
+
 TFPP_INLINE TestedValue::TestedValue(ValueRef value, const PlanMarks& marks, SchemaItem schema)
     : type_(schema.type()),
       may_be_blocks_(marks.is_resource),
@@ -53,7 +68,8 @@ TFPP_INLINE TestedValue::TestedValue(const BlockView& block, SchemaItem schema,
       is_element_(true),
       module_(module),
       nulls_(nulls),
-      top_(node_of(block)) {
+      top_(node_of(block)),
+      definitions_{.module = module == nullptr ? nullptr : module->document} {
   hold({block});
   labels_ = block.label_count();
 }
@@ -74,6 +90,7 @@ TFPP_INLINE TestedValue TestedValue::part(SchemaType type, SchemaItem item) cons
   out.module_ = module_;
   out.nulls_ = nulls_;
   out.top_ = top_;
+  out.definitions_ = definitions_;
   return out;
 }
 
@@ -283,6 +300,79 @@ TFPP_INLINE bool TestedValue::is_provider_block() const noexcept {
   return is_argument_ && !is_element_ && (is_list_of_blocks_ || !blocks_.empty());
 }
 
+// What an expression may turn out to be.
+
+TFPP_INLINE std::vector<TestedValue> TestedValue::possible_values() const {
+  constexpr std::size_t deepest = 32;
+  std::vector<TestedValue> out;
+  if (is_in_plan() || !is_expression() || origin_ || definitions_.depth == deepest) return out;
+  Definitions inner = definitions_;
+  ++inner.depth;
+  if (!inner.values) inner.values = std::make_shared<PossibleValues>(inner.module, inner.secrets);
+  std::vector<PossibleValue> all = inner.values->of(value_);
+  for (PossibleValue& one : all) {
+    // Of a value that cannot be read, the last expression says the most.
+    if (one.node && !one.is_part) continue;
+    one.node = one.spellings.empty() ? value_ : one.spellings.back();
+    one.is_merged = false;
+  }
+  if (all.size() == 1 && all.front().node == value_) return out;
+  out.reserve(all.size());
+  for (PossibleValue& one : all) out.push_back(with_value(std::move(one), inner));
+  return out;
+}
+
+TFPP_INLINE TestedValue TestedValue::with_value(PossibleValue value,
+                                                const Definitions& definitions) const {
+  TestedValue out = *this;
+  out.definitions_ = definitions;
+  out.secrets_ = definitions.secrets;
+  out.is_sensitive_ =
+      is_sensitive_ || value.is_secret || item_.is_sensitive() || definitions.are_sensitive;
+  out.has_password_ = out.has_secret_pieces_ = false;
+  out.may_be_blocks_ = may_be_blocks_ && !value.is_merged;
+  if (is_element_) {
+    out.hold(value.node, grammar::Reading::expression);
+  } else {
+    out.hold_member(value.node, grammar::Reading::expression);
+  }
+  out.origin_ = std::make_shared<const Origin>(Origin{*this, std::move(value)});
+  return out;
+}
+
+TFPP_INLINE TestedValue TestedValue::resolved() const {
+  std::vector<TestedValue> all = possible_values();
+  return all.size() == 1 ? std::move(all.front()) : TestedValue(*this);
+}
+
+TFPP_INLINE const TestedValue& TestedValue::as_written() const noexcept {
+  return origin_ ? origin_->written : *this;
+}
+
+TFPP_INLINE std::span<const ValueRef> TestedValue::spellings() const noexcept {
+  if (!origin_) return {};
+  return origin_->value.spellings;
+}
+
+TFPP_INLINE bool TestedValue::is_open_merge() const {
+  return origin_ && origin_->value.is_merged && !value_.empty() &&
+         is_computed((*value_.members().begin()).key);
+}
+
+TFPP_INLINE bool TestedValue::may_include(ValueRef expression) const {
+  ExpressionSearch search(definitions_.module, expression);
+  if (value_) return is_live(reading_) && search.may_be_in(as_written().value_);
+  return std::ranges::any_of(
+      blocks_, [&](const BlockView& block) { return search.may_be_in(node_of(block)); });
+}
+
+TFPP_INLINE TestedValue TestedValue::decoded(ValueRef content, grammar::Reading reading) const {
+  TestedValue out(content, reading);
+  out.definitions_ = definitions_;
+  out.definitions_.are_sensitive = definitions_.are_sensitive || item_.is_sensitive();
+  return out;
+}
+
 // The parts of a place.
 
 TFPP_INLINE TestedValue TestedValue::at(const PathStep& step) const {
@@ -384,7 +474,7 @@ TFPP_INLINE TestedValue TestedValue::in_object(std::string_view name) const {
       has_computed_key = true;
       // Of two equal keys in native syntax, the last wins. In a JSON file, they are an error.
       if (found && !key.is_template() &&
-          (module_ == nullptr ||
+          (module_ == nullptr || definitions_.depth != 0 ||
            DocumentAccess::source(*module_->document).syntax == Syntax::native))
         return unknown("a member that a later computed key may replace");
     } else if (unmarked_text(key) == name && !(is_body && key.text() == comment_property)) {
@@ -482,6 +572,7 @@ TFPP_INLINE std::string shortened(std::string text) {
 TFPP_INLINE TestedValue TestedValue::screened(const TestedSecrets& secrets) const {
   TestedValue out = *this;
   out.secrets_ = &secrets;
+  if (definitions_.secrets == nullptr) out.definitions_.secrets = &secrets;
   if (value_) out.screen_value();
   return out;
 }
@@ -588,6 +679,7 @@ TFPP_INLINE std::string TestedValue::text() const {
       return shortened(CompactText::quoted(lines.hidden()));
   }
   if (is_sensitive_) return std::string(sensitive_text);
+  if (is_open_merge()) return as_written().text();
   if (has_sensitive_part()) return shortened(text_of_parts());
   if (has_copy_in(value_, secrets_)) return std::string(sensitive_text);
   if (value_)

@@ -21,6 +21,22 @@ inline std::string source_of(const TestedValue& place) {
                                                 : joined({"${", value.text(), "}"});
 }
 
+/// Returns whether `accepts` holds for the source of something that the expression at `place`
+/// stands for, such as the definition of a local value.
+inline bool may_stand_for_source(const TestedValue& place,
+                                 FunctionRef<bool(const std::string&)> accepts) {
+  for (const TestedValue& value : place.possible_values()) {
+    if ((value.form() == Found::text || value.is_expression()) && accepts(source_of(value)))
+      return true;
+    for (const ValueRef spelling : value.spellings())
+      if (accepts(source_of(TestedValue(spelling, grammar::Reading::expression)))) return true;
+  }
+  return false;
+}
+
+inline constexpr std::string_view other_source_matches =
+    "its source differs, but that of a local value or a branch in it matches";
+
 /// Implements `source_text`.
 class SourceRule final : public MatcherRule {
  public:
@@ -30,9 +46,18 @@ class SourceRule final : public MatcherRule {
   void match(const TestedValue& place, MatchRecord& record) const override {
     if (place.is_in_plan())
       return record.doubt(description(), place, "a plan has no expressions; test the document");
-    if (!place.is_expression()) return Access::match(text_, place, record);
-    const Value source(source_of(place));
-    Access::match(text_, TestedValue(node_of(source), grammar::Reading::literal_data), record);
+    const TestedValue& written = place.as_written();
+    if (!written.is_expression()) return Access::match(text_, written, record);
+    const auto outcome = [&](const std::string& text) {
+      const Value source(text);
+      return attempted(text_, TestedValue(node_of(source), grammar::Reading::literal_data), record);
+    };
+    MatchRecord own = outcome(source_of(written));
+    if (own.differs() && may_stand_for_source(written, [&](const std::string& text) {
+          return outcome(text).matches();
+        }))
+      return record.doubt(description(), written, other_source_matches);
+    record.take(std::move(own));
   }
   [[nodiscard]] std::string description() const override {
     return "source text: " + text_.description();

@@ -8,6 +8,7 @@
 #include <tfpp/impl/features/testing/match_record.hpp>
 #include <tfpp/impl/features/testing/object_matcher.hpp>
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <string>
@@ -49,8 +50,11 @@ class ValueRule final : public MatcherRule {
   }
 
   [[nodiscard]] bool is_written_at(const TestedValue& place) const override {
-    return !place.is_in_plan() && place.value() && place.doubt().empty() &&
-           are_written_alike(expected_.value(), place.value(), place.reading(), place.is_ordered());
+    if (place.is_in_plan() || !place.value() || !place.doubt().empty()) return false;
+    const auto is_it = [&](ValueRef found) {
+      return are_written_alike(expected_.value(), found, place.reading(), place.is_ordered());
+    };
+    return is_it(place.value()) || std::ranges::any_of(place.spellings(), is_it);
   }
 
   void match(const TestedValue& place, MatchRecord& record) const override {
@@ -96,6 +100,8 @@ class ValueRule final : public MatcherRule {
       for (const TestedValue& element : place.elements())
         if (is_written_at(element)) return record.misfit(description(), place, Wanted::string);
     }
+    if (place.may_include(expected_.value()))
+      return record.doubt(description(), place, "the expected expression may be a part of it");
     record.fail(description(), place.wording());
   }
 
