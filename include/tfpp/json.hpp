@@ -17,6 +17,8 @@
 #include <tfpp/fwd.hpp>
 #include <tfpp/impl/base/included.hpp>
 #include <tfpp/impl/document/expr/value_from.hpp>
+#include <tfpp/impl/document/tape/yaml_doubts.hpp>
+#include <tfpp/impl/load/data/lent_value.hpp>
 #include <tfpp/impl/load/json/tree_builder.hpp>
 #include <tfpp/impl/load/json/tree_text.hpp>
 #include <tfpp/value.hpp>
@@ -94,7 +96,8 @@ void emit_value(ValueSink& sink, const T& json) {
 /// Members keep their order. Integers that fit in 64 bits are exact; other numbers become the
 /// nearest `double`. Linear.
 /// @throws Error if the value contains an expression, a repeated key, or a number outside the range
-///   of a `double`.
+///   of a `double`. Also for a YAML number such as `1.30`, which may be a version, except inside a
+///   `read_value` function.
 [[nodiscard]] inline boost::json::value to_boost_json(const ValueView& value) {
   const Value stored(value);
   // A block arrives as neither an `Expr` nor a stored value, and has become its reference.
@@ -104,6 +107,10 @@ void emit_value(ValueSink& sink, const T& json) {
         "; to convert a block, add it to a Document, and pass that to "
         "boost::json::value_from");
   }
+  // A `read_value` has a C++ type that says where it takes numbers, and rejects them elsewhere.
+  if (const detail::ValueRef part = detail::doubtful_yaml_in(node_of(stored));
+      part && detail::lent_value.file == nullptr)
+    detail::fail({detail::yaml_doubt(part)});
   detail::BoostJsonBuilder builder;
   ValueView(stored).send(builder);
   return builder.take();

@@ -29,7 +29,8 @@ class VariableValues : public detail::ValuesFile<FileKind::variables> {
   ///
   /// An empty optional is omitted, unless its member has a default. It is then `null`.
   /// @throws Error if `members` is not an object, if a name is not an identifier, or if such an
-  ///   optional is inside another member, where Terraform replaces `null` with the default.
+  ///   optional is inside another member, where Terraform replaces `null` with the default. Also
+  ///   for a YAML key without a value.
   [[nodiscard]] static VariableValues from(const LiteralView& members);
 
   /// Takes over a loaded file, keeping its text for `Layout::as_loaded`.

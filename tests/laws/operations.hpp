@@ -160,7 +160,13 @@ inline constexpr Operation table[] = {
   {"render_template with any value", [](S& s) {
      s.replace(render_template(s.document, s.one_in(2) ? s.value() : Value(Object())));
    }},
-  {"fill_variables", [](S& s) { fill_variables(s.changed(), s.values); }},
+  {"render_template with unknown keys", [](S& s) {
+     s.replace(render_template(s.document, Object(s.values).set("unknown", s.value()),
+                               {.ignore_unknown_keys = true}));
+   }},
+  {"fill_variables", [](S& s) {
+     fill_variables(s.changed(), s.values, {.ignore_unknown_keys = s.one_in(2)});
+   }},
   {"example_values", [](S& s) {
      const VariableValues examples = example_values(s.document);
      print(examples, to_hcl(examples));

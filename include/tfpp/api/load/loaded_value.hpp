@@ -60,7 +60,7 @@ template <class T>
 T read_data_as(const Source* layers, std::size_t count, const StructOptions& options) {
   const typename DataTarget<T>::File data(layers, count, options.ignore_unknown_keys,
                                           DataTarget<T>::columns(), DataTarget<T>::is_struct,
-                                          DataTarget<T>::keeps_anchor_keys);
+                                          DataTarget<T>::is_map);
   T value = DataTarget<T>::read(data.file());
   data.throw_problems();
   return value;

@@ -32,11 +32,21 @@ class NodeEncoder {
     tape_.append_scanned(Node{Tag::text, 0, 0, node_size(value.size())}, value);
   }
 
-  /// Adds a note to the scalar or key at the offset `at`.
-  /// @param place see `ValueRef::yaml_place`
-  void note(std::size_t at, YamlNote note, std::size_t place = 0) {
+  /// Appends a number of YAML.
+  /// @param place see `ValueRef::yaml_place`; it must be shorter than 4096 bytes
+  void yaml_number(std::string_view digits, std::string_view place = {}) {
+    const auto aux = static_cast<std::uint16_t>(static_cast<std::size_t>(DataNote::may_be_string) |
+                                                place.size() << data_note_bits);
+    tape_.append(Node{Tag::number, flags_of(LoadedForm::literal), aux,
+                      node_size(digits.size() + place.size())},
+                 joined({digits, place}));
+  }
+
+  /// Replaces the note of the null, bool, string or key at the offset `at`.
+  void note(std::size_t at, DataNote note) {
     Node node = read_node(tape_.bytes_at(at));
-    node.aux = static_cast<std::uint16_t>(static_cast<std::size_t>(note) | place << yaml_note_bits);
+    node.aux =
+        static_cast<std::uint16_t>((node.aux & ~data_note_mask) | static_cast<unsigned>(note));
     write_node(tape_.bytes_at(at), node);
   }
 

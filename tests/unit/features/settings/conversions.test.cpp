@@ -103,6 +103,28 @@ BOOST_AUTO_TEST_CASE(an_emptied_optional_does_not_take_its_initial_value_again) 
   BOOST_TEST(rejects([&] { Module("m").set("inner", emptied); }, {"limit is empty"}));
 }
 
+BOOST_AUTO_TEST_CASE(a_stored_value_remembers_an_emptied_optional) {
+  const Limits emptied{.limit = std::nullopt};
+  const Value stored = emptied;
+  const auto expect_error = [](const auto& call) { BOOST_TEST(rejects(call, {"limit is empty"})); };
+  expect_error([&] { Module("m").set("inner", stored); });
+  expect_error([&] { Module("m").set("all", {{"a", List{stored}}}); });
+  expect_error([&] { Module("m").set_arguments(Value(Outer{emptied})); });
+  expect_error([&] { VariableValues().set("inner", stored); });
+  expect_error([&] { Variable("v").type(types::of<Limits>()).default_(emptied); });
+  expect_error([&] { Variable("v").default_(stored).type(types::of<Limits>()); });
+  expect_error(
+      [&] { return render_template(Document().add(variables_of<Outer>()), {{"inner", stored}}); });
+
+  BOOST_TEST(written(Module("m").set_arguments(stored)) ==
+             written(Module("m").set("limit", nullptr)));
+  BOOST_TEST(written(Variable("v").default_(stored)).contains("null"));
+  BOOST_TEST(
+      written(Variable("v").type(type("object({limit = optional(number)})")).default_(stored))
+          .contains("null"));
+  BOOST_TEST(written(Resource("t_a", "a").set("input", stored)).contains("null"));
+}
+
 BOOST_AUTO_TEST_CASE(an_index_cannot_follow_a_splat_with_a_name) {
   const Resource zone("t_zone", "a");
   for (const Expr& list : {zone.splat("input"), Module("m").splat("id"), var("all").splat("id")})

@@ -120,7 +120,7 @@ BOOST_AUTO_TEST_CASE(forms_that_resemble_a_slip_are_read) {
               Accounts{{"a", "1"}, {"a", "1"}}));
 }
 
-BOOST_AUTO_TEST_CASE(an_anchor_excuses_no_key_in_a_record) {
+BOOST_AUTO_TEST_CASE(an_anchor_alone_excuses_no_unknown_key) {
   BOOST_TEST(says(
       problems("a.yaml", "- {name: a, account_id: 1, count: &n 2}\n- {name: b, account_id: *n}"),
       {"[0].count: unknown key"}));

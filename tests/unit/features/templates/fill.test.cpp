@@ -193,7 +193,7 @@ BOOST_AUTO_TEST_CASE(terraform_converts_to_the_same_values, *needs_terraform()) 
   add("map(any)", json(R"({"a": [], "b": ["c"]})"));
   add("map(list(string))", json("{}"));
   add("list(string)", nullptr);
-  fill_variables(doc, values);
+  fill_variables(doc, values, {.ignore_unknown_keys = true});
   const auto outputs = TerraformJudge::outputs({{"main.tf.json", to_json(doc)}});
   BOOST_TEST(outputs.size() == count);
   for (const auto& [name, value] : outputs)

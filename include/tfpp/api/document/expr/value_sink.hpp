@@ -99,8 +99,6 @@ class ValueSink {
   /// Says that the members of the objects at this `depth` set variables. At 0, the whole value
   /// does.
   virtual void expect_variables(std::size_t /*depth*/) noexcept {}
-  /// Returns whether the innermost object is inside a variable, where `null` selects a default.
-  [[nodiscard]] virtual bool restores_defaults() const noexcept { return false; }
   /// Returns whether the value becomes a part of an expression, and so loses its YAML notes.
   [[nodiscard]] virtual bool builds_expression() const noexcept { return false; }
   virtual void take_comment(const detail::ItemComment& /*comment*/) {}

@@ -323,6 +323,10 @@ class BasicView {
   [[nodiscard]] const char* as_stored() const noexcept {
     return kind_ == Kind::stored ? static_cast<const char*>(other_.object) : nullptr;
   }
+  /// Returns the `StoredValue` if it has comments, or null for any other value.
+  [[nodiscard]] const void* as_commented() const noexcept {
+    return kind_ == Kind::other && other_.send == &detail::emit_commented ? other_.object : nullptr;
+  }
   /// Returns the contents of a plain string, or null for any other value.
   [[nodiscard]] const std::string_view* as_text() const noexcept {
     return kind_ == Kind::text ? &text_ : nullptr;

@@ -120,10 +120,15 @@ TFPP_NOINLINE inline void store_copy(BodyStorage& body, const Name& name, const 
   store_argument(body, name, copy, where, /*is_checked=*/false, &copy);
 }
 
+/// Returns whether `store_copy` must search a value for the emptied members of a struct.
+inline bool may_hold_emptied(const BodyStorage& body) noexcept {
+  return TFPP_ATOMIC_LOAD(default_typer) != nullptr && body.row() == grammar::module_block;
+}
+
 /// The general path of `set_argument`.
 TFPP_NOINLINE inline void set_any_argument(BodyStorage& body, const Name& name,
                                            const ValueView& value, std::source_location where) {
-  if (!is_inert(value)) [[unlikely]]
+  if (!is_inert(value) || (may_hold_emptied(body) && !value.is_absent())) [[unlikely]]
     return store_copy(body, name, value, where);
   store_argument(body, name, value, where);
 }
@@ -132,7 +137,8 @@ TFPP_NOINLINE inline void set_any_argument(BodyStorage& body, const Name& name,
 /// saves 2 % of the instructions of building and writing.
 TFPP_NOINLINE inline void add_new_argument(BodyStorage& body, const Name& name,
                                            const ValueView& value, std::source_location where) {
-  if (value.is_absent() || !is_inert(value)) return set_any_argument(body, name, value, where);
+  if (value.is_absent() || !is_inert(value) || may_hold_emptied(body))
+    return set_any_argument(body, name, value, where);
   const std::size_t at = body.tape().size();
   try {
     append_usual_name(body.open_tape(), Access::key(name), where);

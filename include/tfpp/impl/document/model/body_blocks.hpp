@@ -202,8 +202,10 @@ inline void nest_objects(BodyStorage& parent, const Name& type, Labels labels,
     for (const ValueRef object : objects) {
       if (!object.is_object())
         throw Error("expected an object whose members are the arguments of the nested block");
-      for (const MemberRef member : object.members())
+      for (const MemberRef member : object.members()) {
         if (!member.key.is_text()) fail_name_is_expression();
+        reject_doubtful_key(member.key);
+      }
     }
   });
   for (const ValueRef object : objects) {

@@ -221,7 +221,7 @@ TFPP_INLINE void BodyStore::set_ordinary(const ValueView& members, std::source_l
       fail({"set_arguments expects an object, but found ", name_of(object.kind())});
     for (const MemberRef member : node_of(object).members()) {
       if (!member.key.is_text()) fail_name_is_expression();
-      if (is_shared_default(member.key)) fail({yaml_doubt(member.key)});
+      check_as_argument(member);
       if (!is_meta_argument(row(), member.key.text())) continue;
       fail({"\"", member.key.text(), "\" is a meta-argument, which set_arguments does not set",
             row() == grammar::unplaced_body

@@ -115,27 +115,25 @@ class ValueRef : public NodeRef {
   /// Returns whether a boolean is true.
   [[nodiscard]] bool is_true() const noexcept { return has(BooleanFlag::is_true); }
 
-  [[nodiscard]] YamlNote yaml_note() const noexcept {
-    return tag() <= Tag::text ? static_cast<YamlNote>(read_node(at_).aux & yaml_note_mask)
-                              : YamlNote::none;
+  [[nodiscard]] DataNote data_note() const noexcept {
+    return tag() <= Tag::text ? static_cast<DataNote>(read_node(at_).aux & data_note_mask)
+                              : DataNote::none;
   }
-  /// For a number from YAML that Terraform would spell differently, identifies its line. Otherwise
-  /// returns 0.
-  [[nodiscard]] std::size_t yaml_place() const noexcept {
-    return tag() == Tag::number ? std::size_t{read_node(at_).aux} >> yaml_note_bits : 0;
-  }
-
-  /// Returns the text that YAML had for a number or bool, if its conversion to a string may give
-  /// another text. Otherwise returns an empty view.
-  [[nodiscard]] std::string_view yaml_spelling() const noexcept {
-    const YamlNote note = yaml_note();
-    if (note == YamlNote::capitalized) return is_true() ? "True" : "False";
-    if (note == YamlNote::upper_case) return is_true() ? "TRUE" : "FALSE";
-    return note == YamlNote::may_be_string ? text() : std::string_view();
+  /// For a number from YAML that Terraform would spell differently, returns its file and line. If a
+  /// message may quote the number, a line break and Terraform's spelling follow. Any other value
+  /// gives an empty view. The node holds this text because a value outlives its file.
+  [[nodiscard]] std::string_view yaml_place() const noexcept {
+    const Node node = read_node(at_);
+    return {after_value(at_, node) - place_bytes(node), place_bytes(node)};
   }
 
   /// Returns the characters of a string, a number or an expression.
-  [[nodiscard]] std::string_view text() const noexcept { return text_of(at_); }
+  [[nodiscard]] std::string_view text() const noexcept {
+    Node node = read_node(at_);
+    if (node.tag == Tag::number) [[unlikely]]
+      node.size -= place_bytes(node);
+    return text_of(at_, node);
+  }
   /// Returns whether `text()` has characters that a JSON string must escape.
   [[nodiscard]] bool needs_json_escape() const noexcept { return has(text::json_escape); }
   /// Returns whether a string has `${` or `%{`, and a template must escape them.

@@ -20,6 +20,7 @@
 ///
 ///     null, boolean              header
 ///     number, text, expression   header, characters (a pointer to them if it is a static name)
+///                                and, after the digits of a doubtful number, its place
 ///     list                       header, element nodes
 ///     object                     header, pairs of key node (text or expression) and value node
 ///     comment                    header, characters (a value node if it holds one)
@@ -157,27 +158,38 @@ enum class Attachment : std::uint8_t {
   after_element = 7 << 4,
 };
 
-/// What a YAML file said about a scalar or a key, beyond its value. For example, `1.30`
-/// is a number, until a struct's member or a template's variable asks for a string.
-enum class YamlNote : std::uint8_t {
+/// What a settings file or a struct said about a scalar or a key, beyond its value. For example,
+/// `1.30` is a number, until a struct's member or a variable asks for a string.
+enum class DataNote : std::uint8_t {
   none,
-  /// The number may be meant as a string, as the version `1.30` is.
+  /// The number is from YAML, and may be meant as a string, as the version `1.30` is.
   may_be_string,
   /// The bool was spelled like `True`, or like `TRUE`.
   capitalized,
   upper_case,
-  /// The value of the key exists for its anchors.
-  holds_anchors,
   /// The string is an unquoted word such as `yes` or `off`, which YAML 1.1 reads as a bool.
   may_be_true,
   may_be_false,
+  /// The string is an unquoted word that starts like a number, such as `1_000`.
+  may_be_number,
+  /// The string is a cell of a table. The second kind of table has semicolons.
+  cell,
+  semicolon_cell,
   /// The null is a key with nothing after it.
   blank,
+  /// The null is an empty optional whose member has an initial value.
+  emptied,
+  /// The key holds anchors; see data_keys.hpp. This and the following notes are only for keys.
+  holder,
+  /// The holder is a nested `default`.
+  default_holder,
+  /// A later layer sets the holder, and uses none of its anchors.
+  changed_holder,
 };
 
-/// The bits of `Node::aux` that hold the `YamlNote`.
-inline constexpr unsigned yaml_note_bits = 3;
-inline constexpr unsigned yaml_note_mask = (1U << yaml_note_bits) - 1;
+/// The bits of `Node::aux` that hold the `DataNote`.
+inline constexpr unsigned data_note_bits = 4;
+inline constexpr unsigned data_note_mask = (1U << data_note_bits) - 1;
 
 /// The header of a node.
 struct Node {
@@ -186,8 +198,8 @@ struct Node {
   /// Depends on the tag:
   /// - list, object: the nesting depth
   /// - expression: the precedence, and its `Suspects`
-  /// - boolean, number, text: a `YamlNote`; for a text, also its `Suspects`, and for a number
-  ///   its `ValueRef::yaml_place`
+  /// - boolean, number, text: a `DataNote`; for a text, also its `Suspects`, and for a number
+  ///   the size of its `ValueRef::yaml_place`
   /// - argument: the reading in the low byte, 8 bits of the name's hash in the high byte
   /// - block: the number of labels
   /// - comment: the kind of its `CommentOrigin`
@@ -263,6 +275,11 @@ inline void remove_flag(char* at, std::uint8_t flag) noexcept {
   Node node = read_node(at);
   node.flags &= static_cast<std::uint8_t>(~flag);
   write_node(at, node);
+}
+
+/// Returns how much of the payload of a number is its `ValueRef::yaml_place`.
+inline std::uint32_t place_bytes(Node node) noexcept {
+  return node.tag == Tag::number ? std::uint32_t{node.aux} >> data_note_bits : 0;
 }
 
 /// Returns the characters of a text, number, expression or comment node, or the name of an

@@ -19,7 +19,10 @@ inline ExprView expression_of(ValueRef value) noexcept {
 }
 
 inline void emit_key(ValueSink& sink, ValueRef key) {
-  if (is_shared_default(key) && Access::builds_expression(sink)) fail({yaml_doubt(key)});
+  if (is_holder(key)) [[unlikely]] {
+    if (sink.stored_node(key.first_byte())) return;
+    if (Access::builds_expression(sink)) reject_doubtful_key(key);
+  }
   if (key.is_expression()) {
     sink.key(expression_of(key));
   } else if (key.is_filled_content()) {
@@ -32,14 +35,14 @@ inline void emit_key(ValueSink& sink, ValueRef key) {
 
 /// Emits a stored value to `sink`.
 inline void emit_node(ValueSink& sink, ValueRef value) {
+  if (value.data_note() != DataNote::none) [[unlikely]] {
+    if (sink.stored_node(value.first_byte())) return;
+    if (!value.yaml_place().empty() && Access::builds_expression(sink)) fail({yaml_doubt(value)});
+  }
   switch (value.tag()) {
     case Tag::boolean:
       return sink.boolean(value.is_true());
     case Tag::number:
-      if (value.yaml_place() != 0) [[unlikely]] {
-        if (sink.stored_node(value.first_byte())) return;
-        if (Access::builds_expression(sink)) fail({yaml_doubt(value)});
-      }
       return sink.number(value.text());
     case Tag::text: {
       const NoSuspects as_stored(sink, value.suspects() == 0);
@@ -70,6 +73,13 @@ struct Stored {
     if (!sink.stored_node(value.node.first_byte())) emit_node(sink, value.node);
   }
 };
+
+/// Emits the null that stands for an empty optional whose member has an initial value.
+inline void emit_emptied(ValueSink& sink) {
+  static constexpr std::uint32_t node[] = {
+      head_of(Tag::null, 0, static_cast<unsigned>(DataNote::emptied)), 0};
+  emit_node(sink, ValueRef(NodeBytes{reinterpret_cast<const char*>(node)}));
+}
 
 /// The node of a moved-from value. Its flag tells it from null, since each binary may have a copy.
 inline constexpr std::uint32_t moved_from_node[] = {head_of(Tag::null, NullFlag::moved_from), 0};
@@ -167,10 +177,17 @@ class TapeEncoder final : public ValueSink {
   }
 
   bool stored_node(const char* node) override {
-    if (!can_copy_node(pieces_.mode(), node) && ValueRef(NodeBytes{node}).yaml_place() == 0)
-      return false;
+    const ValueRef value(NodeBytes{node});
+    if (is_holder(value) && open_ != 0 && top().tag == Tag::object && !top().expects_value) {
+      begin_key();
+      tape_.append(value);
+      top().keys.add(tape_, last_key_, text::hash(value.text()));
+      return true;
+    }
+    if (!can_copy_node(pieces_.mode(), node) && value.yaml_place().empty()) return false;
     begin_value();
-    note_depth(ValueRef(NodeBytes{node}).depth());
+    if (variables_at_ != SIZE_MAX && TFPP_ATOMIC_LOAD(default_typer)) check_for_variable(value);
+    note_depth(value.depth());
     tape_.append(node, static_cast<std::size_t>(after_value(node) - node));
     return true;
   }
@@ -185,7 +202,14 @@ class TapeEncoder final : public ValueSink {
   };
 
   void expect_variables(std::size_t depth) noexcept override { variables_at_ = open_ + depth; }
-  [[nodiscard]] bool restores_defaults() const noexcept override { return open_ > variables_at_; }
+
+  /// Inside the value of a variable, null selects the default of an attribute.
+  void check_for_variable(ValueRef value) {
+    const bool is_inside = open_ > variables_at_;
+    if (is_inside && top().tag == Tag::object && value.data_note() == DataNote::emptied)
+      fail_emptied(tape_.cursor<ValueRef>(last_key_).text());
+    reject_emptied_members(value, is_inside ? 0 : variables_at_ - open_);
+  }
 
   void take_comment(const ItemComment& comment) override {
     if (comments_ == nullptr) return;
@@ -216,6 +240,7 @@ class TapeEncoder final : public ValueSink {
     if (open_ == 0 || top().tag != Tag::object || top().expects_value) [[unlikely]]
       fail_emission();
     top().expects_value = true;
+    last_key_ = tape_.size();
   }
 
   /// Values nested deeper than this allocate their frames on the heap.
@@ -259,6 +284,7 @@ class TapeEncoder final : public ValueSink {
   std::size_t open_ = 0;
   bool has_value_ = false;
   std::size_t variables_at_ = SIZE_MAX;
+  std::size_t last_key_ = 0;
   Frame inline_frames_[inline_depth];
   Frame* frames_ = inline_frames_;
 };

@@ -24,6 +24,9 @@ class ValueComments {
 
   /// Is set for the comments of a `StoredValue`.
   const CommentCode* code = nullptr;  // NOLINT(misc-non-private-member-variables-in-classes)
+  /// Is empty, or an object with the keys that were dropped from a YAML file because they hold
+  /// anchors. A template may have a variable with such a name.
+  Tape dropped_keys{};  // NOLINT(misc-non-private-member-variables-in-classes)
 
   [[nodiscard]] bool empty() const noexcept { return notes_.empty(); }
 

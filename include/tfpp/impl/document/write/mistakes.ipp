@@ -169,7 +169,7 @@ inline void find_mistakes(ModuleDocuments module, MistakeSink found, const Other
     for (const BlockTree::Entry& entry : tree_of(*file).entries())
       find_emptied_in(block_of(*file, entry), in_file);
   }
-  for (const Document* const file : TFPP_ATOMIC_LOAD(yaml_place) ? module : ModuleDocuments())
+  for (const Document* const file : TFPP_ATOMIC_LOAD(yaml_explainer) ? module : ModuleDocuments())
     for (const BlockTree::Entry& entry : tree_of(*file).entries())
       find_yaml_doubts(block_of(*file, entry),
                        [&](const Mistake& mistake) { unless_silenced(*file, mistake); });
@@ -264,7 +264,7 @@ TFPP_INLINE void check_writable(BlockRef block) {
   check_unmarked(block);
   const auto reject = &fail_unless_silenced;
   find_emptied_in(block, reject);
-  if (TFPP_ATOMIC_LOAD(yaml_place)) find_yaml_doubts(block, reject);
+  if (TFPP_ATOMIC_LOAD(yaml_explainer)) find_yaml_doubts(block, reject);
   if (!block.items().may_hold_marks_or_suspects()) return;
   const ReferenceRule rule({});
   rule.add_provider_of(block);

@@ -255,7 +255,8 @@ class PlainJsonWriter {
       return put_word(put_characters(put_word(out, "\"${"), value, node), "}\"");
     }
 
-    if (node.tag == Tag::number) return put_characters(out, value, node);
+    if (node.tag == Tag::number)
+      return put_characters(out, value, {.size = node.size - place_bytes(node)});
     const bool has_markers = (node.flags & text::template_escape) != 0;
     if (has_markers && form == TextForm::undecided) return nullptr;
     return put_escaped(out, value, false, has_markers && form == TextForm::live);

@@ -4,6 +4,7 @@
 #include <tfpp/api/features/edit/deep_merge.hpp>
 #include <tfpp/api/features/edit/nested.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/tape/yaml_doubts.hpp>
 #include <tfpp/impl/features/edit/marked_keys.hpp>
 #include <tfpp/impl/features/edit/merge_call.hpp>
 
@@ -63,8 +64,10 @@ inline Value member_over(const Expr& base, const ObjectMember& member) {
   if (!member.value.is_object()) return member.value.to_value();
   const Expr own = member_of(base, member);
   Object inner;
-  for (const ObjectMember& each : member.value.members())
+  for (const ObjectMember& each : member.value.members()) {
+    reject_doubtful_key(node_of(each.key));
     set_member(inner, each, member_over(own, each));
+  }
   return fn::merge(fn::try_(own, Object()), inner);
 }
 
@@ -74,6 +77,7 @@ inline Object merged_members(const ValueReader& before, const ValueReader& added
                              const Expr* base) {
   Object merged = before.is_object() ? Object(before) : Object();
   for (const ObjectMember& member : if_literal(added).members()) {
+    reject_doubtful_key(node_of(member.key));
     const std::optional<std::string_view> name = constant_name(member);
     if (const ObjectMember own = name ? find_member(before, *name) : ObjectMember();
         own.key.exists()) {

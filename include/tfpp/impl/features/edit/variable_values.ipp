@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/expr/for_variables.hpp>
+#include <tfpp/impl/document/tape/tape_encoder.hpp>
 #include <tfpp/variable_values.hpp>
 
 namespace tfpp {
@@ -13,8 +14,10 @@ TFPP_INLINE VariableValues VariableValues::from(const LiteralView& members) {
     detail::fail(
         {"VariableValues::from: expected an object, but found ", detail::name_of(stored.kind())});
   VariableValues values;
-  for (const ObjectMember& member : ValueReader(detail::node_of(stored), {}).members())
-    values.set(member.name, member.value);
+  for (const detail::MemberRef member : detail::node_of(stored).members()) {
+    detail::check_as_argument(member);
+    values.set(member.key.text(), detail::Stored{member.value});
+  }
   return values;
 }
 

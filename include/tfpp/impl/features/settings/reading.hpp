@@ -177,12 +177,17 @@ T read_as(StructReader& reader, const ValueReader& value) {
 class OpenData;
 
 template <class T>
+inline constexpr bool has_named_members = PlainStruct<T>;
+template <class T>
+inline constexpr bool has_named_members<std::optional<T>> = has_named_members<T>;
+
+template <class T>
 struct DataTarget {
   using File = OpenData;
   /// An `Object` takes the place of a struct for the values of a template.
   static constexpr bool is_struct = PlainStruct<T> || std::same_as<T, Object>;
   /// A struct may have a member with the name of a key such as `x-base`.
-  static constexpr bool keeps_anchor_keys = PlainStruct<T>;
+  static constexpr bool is_map = !has_named_members<T>;
 
   /// Returns the names that the header of a table is compared with.
   TFPP_HIDDEN static const MemberNames* columns() {
@@ -199,7 +204,13 @@ struct DataTarget {
   static T read(DataFile& file) {
     StructReader reader(file);
     try {
-      return read_as<T>(reader, reader.root());
+      if constexpr (std::derived_from<T, StoredValue>) {
+        T whole = read_as<T>(reader, reader.root());
+        reader.keep_dropped_keys(whole);
+        return whole;
+      } else {
+        return read_as<T>(reader, reader.root());
+      }
     } catch (const std::runtime_error& error) {
       reader.fail_root(error);
     } catch (const std::logic_error& error) {

@@ -70,6 +70,28 @@ bool is_blank([[maybe_unused]] const void* member) {
   }
 }
 
+/// Zero and `false` are values, so they are not empty.
+template <class M>
+bool has_no_content([[maybe_unused]] const void* member) {
+  [[maybe_unused]] const M& value = *static_cast<const M*>(member);
+  // NOLINTNEXTLINE(bugprone-branch-clone): the order of the conditions matters.
+  if constexpr (std::is_scalar_v<M> || std::same_as<M, Number>) {
+    return false;
+  } else if constexpr (std::derived_from<M, StoredValue>) {
+    return value.kind() != ValueKind::boolean && node_of(value).empty();
+  } else if constexpr (is_std_optional<M>) {
+    return !value.has_value();
+  } else if constexpr (PlainStruct<M>) {
+    return with_members(value, []<class... Part>(const Part&... parts) {
+      return (has_no_content<Part>(&reinterpret_cast<const char&>(parts)) && ...);
+    });
+  } else if constexpr (requires { value.empty(); } && (Range<M> || TextLike<M>)) {
+    return value.empty();
+  } else {
+    return is_blank<M>(member);
+  }
+}
+
 template <class T>
 std::string type_text_of();
 
@@ -105,7 +127,9 @@ class MembersOf<T, boost::mp11::mp_list<M...>> {
   /// Like `initial`, but without `views`.
   [[nodiscard]] InitialMembers for_reading() {
     [[maybe_unused]] MemberDefault* next = defaults_;
-    ((*next++ = {is_blank<std::remove_const_t<M>>, is_std_optional<std::remove_const_t<M>>}), ...);
+    ((*next++ = {is_blank<std::remove_const_t<M>>, has_no_content<std::remove_const_t<M>>,
+                 is_std_optional<std::remove_const_t<M>>}),
+     ...);
     const InitialMembers members{{member_names<T>(), nullptr, addresses_}, defaults_};
     if constexpr (requires { static_cast<const void*>(&T::optional_members); }) {
       static_assert(!TextLike<std::remove_cv_t<decltype(T::optional_members)>>,

@@ -7,6 +7,7 @@
 #include <tfpp/impl/load/data/tables.hpp>
 
 #include <cstddef>
+#include <cstdint>
 #include <exception>
 #include <initializer_list>
 #include <string>
@@ -15,6 +16,7 @@
 namespace tfpp::detail {
 
 class DataFile;
+enum class BlankEffect : std::uint8_t;
 
 /// Reads the parts of a value for `read_as`. It throws the first problem with its path. For a
 /// `DataFile`, it reports all problems to the file instead, and quotes no values.
@@ -57,6 +59,9 @@ class StructReader {
   void read_map(const ValueReader& object,
                 FunctionRef<bool(const ValueReader&, const ValueReader&)> add);
 
+  /// Lets a template find the keys that `whole`, a copy of the root, lacks.
+  void keep_dropped_keys(StoredValue& whole) const;
+
   /// Reports a null that leaves out a struct, if it is likely to be a slip.
   void check_left_out(const ValueReader& value) const;
 
@@ -72,6 +77,10 @@ class StructReader {
   template <class Step>
   void within(Step step, const ValueReader& value, FunctionRef<void()> f);
   void require(ValueKind kind, const ValueReader& value) const;
+  /// Throws if `value` belongs to a key without a value.
+  void check_blank(const ValueReader& value, BlankEffect effect) const;
+  /// Likewise reports that the default of the member `name` would replace `value`.
+  void report_blank(const ValueReader& value, std::string_view name) const;
   void report_missing(const ValueReader& object, const InitialMembers& members,
                       std::size_t index) const;
 

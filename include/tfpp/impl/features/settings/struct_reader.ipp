@@ -2,9 +2,11 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
-#include <tfpp/impl/document/tape/yaml_doubts.hpp>
+#include <tfpp/impl/document/tape/data_keys.hpp>
+#include <tfpp/impl/document/tape/value_comments.hpp>
 #include <tfpp/impl/features/settings/struct_reader.hpp>
 #include <tfpp/impl/load/data/data_file.hpp>
+#include <tfpp/impl/load/data/lent_value.hpp>
 
 #include <limits>
 #include <optional>
@@ -33,13 +35,6 @@ class StructReader::Scalar {
   std::optional<Value> own_;
   ValueReader value_;
 };
-
-/// A value of a file that a program's `read_value` is reading.
-struct LentValue {
-  DataFile* file = nullptr;
-  ValueRef value{};
-};
-TFPP_VISIBLE inline constinit thread_local LentValue lent_value{};
 
 TFPP_INLINE StructReader::StructReader(const ValueReader& value) : place_(place_of(value)) {
   if (lent_value.value && node_of(value) && lent_value.value.contains(node_of(value))) {
@@ -164,8 +159,7 @@ void StructReader::within(Step step, const ValueReader& value, FunctionRef<void(
 TFPP_INLINE void StructReader::read_struct(const ValueReader& object, const InitialMembers& members,
                                            const ReadMember* readers,
                                            FunctionRef<void(std::size_t)> initialize) {
-  if (file_ != nullptr && node_of(object).yaml_note() == YamlNote::blank)
-    fail_at({"the key has no value; write {} to use the defaults"});
+  check_blank(object, BlankEffect::fills_struct);
   require(ValueKind::object, object);
   if (file_ != nullptr) file_->check_keys(node_of(object), members.names);
   // A member keeps its default even if the values of the others make that blank.
@@ -183,8 +177,10 @@ TFPP_INLINE void StructReader::read_struct(const ValueReader& object, const Init
     // Terraform too replaces null with the default.
     if (value.is_null() &&
         (facts.is_std_optional ? !value.exists()
-                               : facts.has_initial_value || members.has_default(i)))
+                               : facts.has_initial_value || members.has_default(i))) {
+      if (value.exists() && !facts.is_empty(members.addresses[i])) report_blank(value, name);
       continue;
+    }
     if (value.exists()) {
       are_defaults_stale = true;
       const std::string_view outer = std::exchange(member_, name);
@@ -195,6 +191,20 @@ TFPP_INLINE void StructReader::read_struct(const ValueReader& object, const Init
       report_missing(object, members, i);
     }
   }
+}
+
+TFPP_INLINE void StructReader::check_blank(const ValueReader& value, BlankEffect effect) const {
+  if (file_ != nullptr && is_blank_key(node_of(value))) fail_at({problem_of_blank(effect)});
+}
+
+TFPP_INLINE void StructReader::report_blank(const ValueReader& value, std::string_view name) const {
+  if (file_ != nullptr && is_blank_key(node_of(value)))
+    file_->report(node_of(value), problem_of_blank(BlankEffect::takes_default), name);
+}
+
+TFPP_INLINE void StructReader::keep_dropped_keys(StoredValue& whole) const {
+  if (const ValueRef dropped = file_->dropped_keys())
+    const_cast<Opaque&>(comments_of(whole)).ensure<ValueComments>().dropped_keys.append(dropped);
 }
 
 TFPP_INLINE void StructReader::report_missing(const ValueReader& object,
@@ -235,8 +245,8 @@ TFPP_INLINE void StructReader::read_map(
   const Entry outer = entry_;
   for_each_object_member(object, [&](const ObjectMember& member) {
     entry_ = {node_of(object), node_of(member.key), node_of(member.value)};
-    if (file_ != nullptr && is_shared_default(node_of(member.key)))
-      return file_->report(node_of(member.key), yaml_doubt(node_of(member.key)), {});
+    if (file_ != nullptr && fate_of(node_of(member.key), KeyTarget::map) == KeyFate::rejected)
+      return file_->report(node_of(member.key), holder_in_map(member.name), {});
     within(member.name, member.value, [&] {
       if (!add(member.key, member.value) && file_ != nullptr)
         fail_at({"an earlier key is the same number; keep only one"});
@@ -246,8 +256,7 @@ TFPP_INLINE void StructReader::read_map(
 }
 
 TFPP_INLINE void StructReader::check_left_out(const ValueReader& value) const {
-  if (file_ != nullptr && node_of(value).yaml_note() == YamlNote::blank)
-    fail_at({"the key has no value; write {} to use the defaults, or null to leave it out"});
+  check_blank(value, BlankEffect::leaves_out_struct);
   if (value.is_null()) report_misspelled_entry(value);
 }
 

@@ -3,12 +3,11 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
-#include <tfpp/impl/base/text/misspelling.hpp>
 #include <tfpp/impl/compare/secrets/secret_index.hpp>
 #include <tfpp/impl/features/functions/evaluator/discarded_attributes.hpp>
+#include <tfpp/impl/features/templates/given_data.hpp>
 #include <tfpp/impl/features/templates/input_problems.hpp>
 #include <tfpp/impl/features/templates/typed_spelling.hpp>
-#include <tfpp/impl/features/templates/yaml_scalars.hpp>
 
 #include <cstddef>
 #include <initializer_list>
@@ -36,7 +35,7 @@ struct FilledVariable {
   std::vector<Reference> uses{};
   /// See `TypedSpelling::with_typed_nulls`.
   bool types_nulls = false;
-  /// Holds `given`, if that is a copy in which `YamlScalars` has changed a scalar.
+  /// Holds `given`, if that is a copy from `GivenData`.
   std::optional<Value> retyped{};
   /// Whether the value could not be converted, so that nothing is known of it.
   bool is_rejected = false;
@@ -90,7 +89,8 @@ struct FilledVariable {
 /// Converts and validates the values for a template, and evaluates its expressions with them.
 class FilledVariables final : public EvaluationHooks {
  public:
-  explicit FilledVariables(const Document& document) : document_(document) {
+  FilledVariables(const Document& document, bool ignores_unknown_keys)
+      : document_(document), ignores_unknown_keys_(ignores_unknown_keys) {
     for (const BlockView& variable : document.variables()) declared_[variable.label(0)] = variable;
     forget_locals();
   }
@@ -102,23 +102,29 @@ class FilledVariables final : public EvaluationHooks {
     return found->second;
   }
 
-  /// Converts a value of the caller, which must outlive this object. Skips the comments and anchors
-  /// of a values file.
+  /// Returns whether a key of the values is left out: a comment, a holder of anchors, or an unknown
+  /// key that the caller allows.
+  [[nodiscard]] bool skips(const ObjectMember& member) const {
+    if (declared_.contains(member.name)) return false;
+    const KeyFate fate = fate_of(node_of(member.key), KeyTarget::unknown_name);
+    return fate == KeyFate::ordinary ? ignores_unknown_keys_ || member.name == comment_property
+                                     : fate == KeyFate::left_out;
+  }
+
+  /// Converts a value of the caller, which must outlive this object.
   void add(const ObjectMember& member) {
-    if (is_skipped(member)) return;
+    if (skips(member)) return;
     problems_.attempt([&] {
+      if (is_holder(node_of(member.key)) && !declared_.contains(member.name)) {
+        const std::string problem = holder_in_layers(member.name);
+        fail_with(joined({"cannot fill var.", member.name, ": ", problem}),
+                  about_value({rules::undeclared_variable_value, problem}, member.name));
+      }
+      const BlockView& block = declaration(member.name);
+      if (is_blank_key(node_of(member.value)) && !block.argument("default").is_null())
+        return add_blank(block, member.value);
       FilledVariable& variable = start(member.name, member.value);
-      if (node_of(member.value).yaml_note() == YamlNote::blank &&
-          !variable.declaration.argument("default").is_null())
-        variable.reject({"the key has no value; delete it to use the default, or write null"});
-      retype_scalars(variable, type_for_scalars(variable), /*is_declared=*/true);
-      prepare(variable);
-      // A collection of `any` converts its numbers to strings if it also has a string.
-      if (variable.constraint.type().has_dynamic() &&
-          retype_scalars(variable, variable.value.type(), /*is_declared=*/false))
-        prepare(variable);
-      if (const ValueRef part = doubtful_yaml_in(node_of(variable.given)))
-        variable.reject({yaml_doubt(part)});
+      has_data_notes(node_of(member.value)) ? prepare_data(variable) : prepare(variable);
     });
   }
 
@@ -255,6 +261,7 @@ class FilledVariables final : public EvaluationHooks {
     bool uses_filled = false;
   };
   static constexpr std::size_t max_local_depth = 16;
+  static constexpr std::size_t most_shown = 100;
 
   [[nodiscard]] std::string_view similar_variable(std::string_view name) const {
     SimilarNames similar(name);
@@ -270,15 +277,6 @@ class FilledVariables final : public EvaluationHooks {
         about_value({rules::undeclared_variable_value, "there is no such variable" + hint}, name));
   }
 
-  [[nodiscard]] bool is_skipped(const ObjectMember& member) const {
-    const std::string_view name = member.name;
-    if (declared_.contains(name)) return false;
-    if (name == comment_property) return true;
-    // A key with an anchor may also be a misspelled variable.
-    return node_of(member.key).yaml_note() == YamlNote::holds_anchors &&
-           similar_variable(name).empty();
-  }
-
   FilledVariable& start(std::string_view name, const ValueReader& value) {
     const BlockView& block = declaration(name);
     FilledVariable& variable = filled_[name];
@@ -289,28 +287,62 @@ class FilledVariables final : public EvaluationHooks {
     return variable;
   }
 
-  /// Returns the type that says where a variable takes strings, numbers or bools. Without a
-  /// declared type, a default such as `true` or `"1.29"` says so, unless the number has that text
-  /// anyway.
-  static EvaluatedType type_for_scalars(const FilledVariable& variable) {
-    if (variable.declaration.argument("type").exists()) return variable.constraint.type();
-    const ValueKind fallback = variable.declaration.argument("default").kind();
-    if (fallback == ValueKind::boolean) return EvaluatedType::boolean();
-    if (fallback == ValueKind::number) return EvaluatedType::number();
-    const bool is_respelled =
-        fallback == ValueKind::text && node_of(variable.given).yaml_place() != 0;
-    return is_respelled ? EvaluatedType::string() : variable.constraint.type();
+  static EvaluatedValue default_of(const BlockView& variable) {
+    const ValueReader source = variable.argument("default");
+    EvaluationHooks nothing;
+    return source.exists() ? evaluate_value(source, nothing).value : EvaluatedValue();
   }
 
-  /// Returns whether the value has changed.
-  static bool retype_scalars(FilledVariable& variable, const EvaluatedType& type,
-                             bool is_declared) {
-    std::optional<Value> restored =
-        YamlScalars::restored(node_of(variable.given), type, is_declared);
-    if (!restored) return false;
-    variable.retyped = std::move(restored);
-    variable.given = ValueReader(node_of(*variable.retyped), place_of(variable.given));
-    return true;
+  /// Handles a key without a value for a variable that has a default.
+  void add_blank(const BlockView& variable, const ValueReader& blank) {
+    const std::string problem =
+        problem_of_blank(is_empty_default(default_of(variable)) ? BlankEffect::empty
+                                                                : BlankEffect::overrides_default);
+    if (!problem.empty()) start(variable.label(0), blank).reject({problem});
+    // Without a value, these stay variables.
+    if (!variable.argument("sensitive").value_or(false) &&
+        !variable.argument("ephemeral").value_or(false))
+      add_default(variable);
+  }
+
+  /// Like `prepare`, for a value with parts from a YAML file or a table.
+  void prepare_data(FilledVariable& variable) const {
+    const auto prepare_with = [&](Value copy) {
+      variable.is_rejected = true;
+      variable.retyped = std::move(copy);
+      variable.given = ValueReader(node_of(*variable.retyped), place_of(variable.given));
+      prepare(variable);
+    };
+    const TypeConstraint& constraint = variable.constraint;
+    const bool is_open = constraint.type().has_dynamic();
+    const GivenData data(node_of(variable.given),
+                         {constraint.type(), constraint.defaults(),
+                          is_open ? default_of(variable.declaration).type() : EvaluatedType()},
+                         ignores_unknown_keys_);
+    reject_all(variable, data.problems());
+    prepare_with(data.value());
+    // A collection of `any` converts its numbers to strings if it also has a string.
+    if (is_open && !constraint.type().is_dynamic())
+      prepare_with(GivenData::with_strings(node_of(variable.given), variable.value.type()));
+    if (const ValueRef part = doubtful_yaml_in(node_of(variable.given)))
+      variable.reject({yaml_doubt(part)});
+  }
+
+  /// Throws if there are any `problems`, with a diagnostic for each of the first hundred.
+  /// @param remedy is for the program, so the diagnostics lack it
+  void reject_all(const FilledVariable& variable, const std::vector<ConversionProblem>& problems,
+                  std::string_view remedy = {}) const {
+    if (problems.empty()) return;
+    const bool has_secret_keys = secrets()->messages().are_in_keys(node_of(variable.given));
+    InputProblems all;
+    for (std::size_t i = 0; i < problems.size() && i < most_shown; ++i) {
+      const ConversionProblem shown{problems[i].message, has_secret_keys ? "" : problems[i].path};
+      all.attempt([&] {
+        variable.reject(joined({shown.text(), remedy}),
+                        {rules::invalid_variable_value, shown.message}, shown.path);
+      });
+    }
+    all.reject();
   }
 
   /// Returns whether a value or one of its parts is a constant other than null.
@@ -344,8 +376,11 @@ class FilledVariables final : public EvaluationHooks {
           variable.constraint.convert(with_marks(evaluated.value, EvaluatedMarks::sensitive));
       variable.reject(hidden.problem.value_or(ConversionProblem{"the value has the wrong type"}));
     }
-    if (!variable.has_default())
-      reject_misspelled(variable, evaluated.value, variable.constraint.type(), {});
+    if (!variable.has_default() && !ignores_unknown_keys_) {
+      std::vector<ConversionProblem> discarded;
+      find_discarded(evaluated.value, variable.constraint.type(), {}, discarded);
+      reject_all(variable, discarded, " (to skip such keys, pass {.ignore_unknown_keys = true})");
+    }
     if (!result.value.is_known() && node_of(value).is_compound() &&
         !may_refer_to_anything(node_of(value)))
       variable.reject(
@@ -353,24 +388,22 @@ class FilledVariables final : public EvaluationHooks {
     return result.value;
   }
 
-  /// The conversion would silently discard a misspelled attribute, and use the default of the right
-  /// one.
-  void reject_misspelled(const FilledVariable& variable, const EvaluatedValue& value,
-                         const EvaluatedType& type, const std::string& path) const {
+  /// Adds a problem for each attribute that the conversion to `type` would silently discard.
+  static void find_discarded(const EvaluatedValue& value, const EvaluatedType& type,
+                             const std::string& path, std::vector<ConversionProblem>& found) {
     if (!has_parts_of(value, type)) return;
-    for (std::size_t i = 0; i < value.size(); ++i) {
+    for (std::size_t i = 0; i < value.size() && found.size() < most_shown; ++i) {
       const std::string step =
           type.is_sequence() ? joined({"[", std::to_string(i), "]"}) : "." + value.key(i);
       if (const EvaluatedType* const part = type_of_part(value, type, i)) {
-        reject_misspelled(variable, value.elements()[i], *part, path + step);
-        continue;
+        find_discarded(value.elements()[i], *part, path + step, found);
+      } else if (value.key(i) != comment_property) {
+        const std::string meant = similar_unset_attribute(value.key(i), value, type);
+        found.push_back(
+            {meant.empty() ? "there is no such attribute; remove it, or add it to the type"
+                           : joined({"there is no such attribute; did you mean \"", meant, "\"?"}),
+             path + step});
       }
-      const std::string meant = similar_unset_attribute(value.key(i), value, type);
-      if (meant.empty() || !misspells_key(value.key(i), meant)) continue;
-      const bool is_secret = secrets()->messages().are_in_keys(node_of(variable.given));
-      variable.reject(
-          ConversionProblem{joined({"there is no such attribute; did you mean \"", meant, "\"?"}),
-                            is_secret ? "" : path + step});
     }
   }
 
@@ -415,6 +448,7 @@ class FilledVariables final : public EvaluationHooks {
   }
 
   const Document& document_;
+  bool ignores_unknown_keys_;
   std::unordered_map<std::string_view, BlockView> declared_{};
   std::unordered_map<std::string_view, FilledVariable> filled_{};
   std::vector<FilledVariable*> in_order_{};

@@ -5,7 +5,7 @@
 #include <tfpp/grammar.hpp>
 #include <tfpp/impl/language/credentials/credential_names.hpp>
 #include <tfpp/impl/load/data/data_text.hpp>
-#include <tfpp/impl/load/data/yaml_places.hpp>
+#include <tfpp/impl/load/data/typed_data.hpp>
 #include <tfpp/impl/load/node_encoder.hpp>
 #include <tfpp/impl/load/reused_stack.hpp>
 #include <tfpp/impl/load/seen_names.hpp>
@@ -18,11 +18,29 @@
 
 namespace tfpp::detail {
 
+/// Explains a result of `doubtful_yaml_in`.
+inline std::string explain_yaml_doubt(ValueRef part) {
+  if (part.is_text()) return holder_in_map(part.text());
+  const std::string_view digits = part.text();
+  const std::string_view place = part.yaml_place();
+  const std::size_t end = place.find('\n');
+  if (end == std::string_view::npos)
+    return joined({place,
+                   ": YAML reads this as a number, which Terraform would spell differently; put a "
+                   "string in quotes, and write a number in its shortest form"});
+  const std::string_view shortest = place.substr(end + 1);
+  return joined({place.substr(0, end), ": YAML reads ", digits,
+                 " as a number, which Terraform would spell ", shortest, "; write \"", digits,
+                 "\" in quotes for a string, or ", shortest, " for the number"});
+}
+
 /// Appends the values of a settings file to its tape, in any format. It records the place of every
 /// node, and rejects every repeated key.
 class DataBuilder {
  public:
-  explicit DataBuilder(DataText& file) noexcept : file_(file), nodes_(file.tape()) {}
+  explicit DataBuilder(DataText& file) noexcept : file_(file), nodes_(file.tape()) {
+    if (!file.has_typed_scalars()) enable_typed_defaults();
+  }
 
   /// Returns how large the value of a text may become by repeating its parts.
   static constexpr std::uint64_t most_bytes(std::size_t text_size) noexcept {
@@ -38,19 +56,24 @@ class DataBuilder {
   }
 
   void append_number(std::string_view digits, std::size_t offset) {
+    if (!file_.is_yaml()) return at(offset).number(digits, LoadedForm::literal);
+    const std::string shortest = number_as_string(digits);
+    if (shortest == digits) return at(offset).yaml_number(digits);
+    TFPP_ATOMIC_STORE(yaml_explainer, &explain_yaml_doubt);
+    at(offset).yaml_number(digits, place_of_doubt(digits, shortest, offset));
+  }
+
+  void append_cell(std::string_view cell, bool has_semicolons, std::size_t offset) {
     const std::size_t node = file_.tape().size();
-    at(offset).number(digits, LoadedForm::literal);
-    if (!file_.is_yaml()) return;
-    const std::string number = number_as_string(digits);
-    nodes_.note(node, YamlNote::may_be_string,
-                number == digits ? 0 : YamlPlaces::add(doubt_about(digits, number, offset)));
+    at(offset).string(cell);
+    nodes_.note(node, has_semicolons ? DataNote::semicolon_cell : DataNote::cell);
   }
 
   /// Appends a null that nobody wrote, as in `tags:`.
   void append_blank(std::size_t offset) {
     const std::size_t node = file_.tape().size();
     at(offset).null(LoadedForm::literal);
-    nodes_.note(node, YamlNote::blank);
+    nodes_.note(node, DataNote::blank);
   }
 
   /// @param word `true` or `false`, which may also be capitalized or in upper case
@@ -58,33 +81,41 @@ class DataBuilder {
     const std::size_t node = file_.tape().size();
     at(offset).boolean(word.size() == 4, LoadedForm::literal);
     if (word.ends_with('E')) {
-      nodes_.note(node, YamlNote::upper_case);
+      nodes_.note(node, DataNote::upper_case);
     } else if (word.starts_with('T') || word.starts_with('F')) {
-      nodes_.note(node, YamlNote::capitalized);
+      nodes_.note(node, DataNote::capitalized);
     }
   }
 
-  /// Appends an unquoted YAML word as a string, and notes whether it could also be a bool.
+  /// Appends an unquoted YAML word as a string, and notes whether it could also be a bool or a
+  /// number.
   void append_word(std::string_view word, std::size_t offset) {
     const std::size_t node = file_.tape().size();
     at(offset).string(word);
     if (grammar::has_word("y Y yes Yes YES on On ON", word))
-      nodes_.note(node, YamlNote::may_be_true);
+      nodes_.note(node, DataNote::may_be_true);
     if (grammar::has_word("n N no No NO off Off OFF", word))
-      nodes_.note(node, YamlNote::may_be_false);
+      nodes_.note(node, DataNote::may_be_false);
+    const std::size_t digit = word.find_first_of("0123456789");
+    if (digit != std::string_view::npos && digit == word.find_first_not_of("+-."))
+      nodes_.note(node, DataNote::may_be_number);
   }
 
-  /// Appends a key whose value exists for its anchors.
-  void append_anchor_key(std::string_view name, std::size_t offset) {
+  /// @param is_used whether an alias outside the key's value refers to an anchor in it
+  void append_holder(std::string_view name, std::size_t offset, DataNote note, bool is_used) {
     const std::size_t node = file_.tape().size();
     append_key(name, offset);
-    nodes_.note(node, YamlNote::holds_anchors);
-    YamlPlaces::enable();
+    nodes_.note(node, note);
+    if (is_used) file_.note_used_holder(node);
+    TFPP_ATOMIC_STORE(yaml_explainer, &explain_yaml_doubt);
   }
 
   void open(Tag tag, std::size_t offset) {
     file_.place_next(offset);
+    const bool is_secret = file_.is_yaml() && is_under_credential();
     Open& value = open_.push();
+    value.is_secret = is_secret;
+    last_key_.clear();
     value.depth = 0;
     if (tag == Tag::object) value.names.clear();
     value.at = nodes_.open_value(tag, LoadedForm::literal);
@@ -93,6 +124,7 @@ class DataBuilder {
     const auto depth = static_cast<std::uint16_t>(open_.top().depth + 1);
     nodes_.close_value(open_.top().at, depth);
     open_.pop();
+    last_key_.clear();
     if (!open_.empty()) note_depth(depth);
   }
   void note_depth(std::uint16_t depth) { open_.top().depth = (std::max)(open_.top().depth, depth); }
@@ -117,17 +149,24 @@ class DataBuilder {
   }
 
  private:
-  /// Explains that Terraform would turn `digits` into `number`, without quoting a secret.
-  [[nodiscard]] std::string doubt_about(std::string_view digits, std::string_view number,
-                                        std::size_t offset) const {
-    constexpr std::size_t longest = 80;
-    const std::string place =
-        printable_line(joined({file_.name(), ":", file_.line_of(offset), ": "}));
-    if (names_credential(last_key_) || number.empty() || digits.size() + number.size() > longest)
-      return joined({place, advice_on_number});
-    return joined({place, "YAML reads ", digits, " as a number, which Terraform would spell ",
-                   number, "; write \"", digits, "\" in quotes for a string, or ", number,
-                   " for the number"});
+  [[nodiscard]] bool is_under_credential() const {
+    return !open_.empty() && (open_.top().is_secret || names_credential(last_key_));
+  }
+
+  /// Returns the `ValueRef::yaml_place` for `digits`, which Terraform would turn into `shortest`.
+  [[nodiscard]] std::string place_of_doubt(std::string_view digits, std::string_view shortest,
+                                           std::size_t offset) const {
+    constexpr std::size_t longest_quote = 80;
+    constexpr std::size_t longest_name = 300;
+    const std::string_view name = file_.name();
+    const bool is_cut = name.size() > longest_name;
+    std::string place = printable_line(
+        joined({is_cut ? "..." : "", name.substr(is_cut ? name.size() - longest_name : 0), ":",
+                file_.line_of(offset)}));
+    if (!is_under_credential() && !shortest.empty() &&
+        digits.size() + shortest.size() <= longest_quote)
+      place.append("\n").append(shortest);
+    return place;
   }
 
   struct Open {
@@ -135,6 +174,8 @@ class DataBuilder {
     /// The depth of the deepest part so far.
     std::uint16_t depth = 0;
     SeenNames names{};
+    /// Whether a key around the value is named like a credential.
+    bool is_secret = false;
   };
 
   DataText& file_;

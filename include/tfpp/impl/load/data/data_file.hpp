@@ -2,9 +2,9 @@
 #pragma once
 
 #include <tfpp/api/document/view/value_reader.hpp>
+#include <tfpp/impl/load/data/data_scalars.hpp>
 #include <tfpp/impl/load/data/tables.hpp>
 
-#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
@@ -12,14 +12,13 @@
 
 namespace tfpp::detail {
 
-/// What a member needs of a scalar.
-enum class ScalarKind : std::uint8_t { string, enumerator, boolean, integer, number };
-
 /// A parsed settings file, which collects the problems that `StructReader` finds in it. The load
 /// layer implements it, so that `structs.hpp` needs no parser.
 class DataFile {
  public:
   [[nodiscard]] virtual ValueRef root() const = 0;
+  /// Returns an object with the holders of anchors that `root` lacks, or a null cursor.
+  [[nodiscard]] virtual ValueRef dropped_keys() const { return {}; }
   /// Reads a scalar again, in a format that leaves its type open. Returns nothing if it stays as it
   /// is.
   /// @throws Error if its meaning is ambiguous.

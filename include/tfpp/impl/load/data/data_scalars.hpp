@@ -4,7 +4,7 @@
 #include <tfpp/api/base/text/number.hpp>
 #include <tfpp/impl/base/text/ascii_case.hpp>
 #include <tfpp/impl/base/text/trim.hpp>
-#include <tfpp/impl/load/data/data_file.hpp>
+#include <tfpp/value.hpp>
 
 #include <algorithm>
 #include <charconv>
@@ -16,6 +16,9 @@
 
 /// What a scalar means in the formats that leave its type to the member.
 namespace tfpp::detail {
+
+/// What a member needs of a scalar.
+enum class ScalarKind : std::uint8_t { string, enumerator, boolean, integer, number };
 
 enum class DataFormat : std::uint8_t {
   /// JSON or native syntax, where the text decides the type of a scalar.
@@ -41,7 +44,8 @@ class OpenScalar {
  public:
   OpenScalar(std::string_view word, DataFormat format) noexcept : word_(word), format_(format) {}
 
-  [[nodiscard]] Value as(ScalarKind wanted) const {
+  /// Throws if a spreadsheet has damaged the cell.
+  void check_as(ScalarKind wanted) const {
     // A spreadsheet saves a number as it shows it, so 123456789012 becomes 1.23457E+11. A narrow
     // column does so from 1E+05.
     const int least_exponent = wanted == ScalarKind::integer ? 5 : 11;
@@ -57,6 +61,10 @@ class OpenScalar {
       fail(
           {"the digits are marked as text with ' or =\"\", which a table would keep; delete the "
            "mark"});
+  }
+
+  [[nodiscard]] Value as(ScalarKind wanted) const {
+    check_as(wanted);
     if (wanted == ScalarKind::string) return word_;
     if (wanted == ScalarKind::enumerator) return trimmed(word_);
     if (wanted != ScalarKind::boolean) return number(digits(wanted));

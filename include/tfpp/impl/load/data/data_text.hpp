@@ -4,8 +4,9 @@
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/base/text/encoding.hpp>
+#include <tfpp/impl/document/tape/data_keys.hpp>
 #include <tfpp/impl/document/view/value_path.hpp>
-#include <tfpp/impl/load/data/data_scalars.hpp>
+#include <tfpp/impl/load/data/data_file.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -47,6 +48,7 @@ class DataText final : public DataFile {
   [[nodiscard]] std::string& contents() noexcept { return text_; }
   [[nodiscard]] Tape& tape() noexcept { return tape_; }
   [[nodiscard]] bool is_yaml() const noexcept { return format_ == DataFormat::yaml; }
+  [[nodiscard]] bool has_typed_scalars() const noexcept { return format_ == DataFormat::typed; }
 
   [[nodiscard]] bool is_table() const noexcept { return header_.has_value(); }
 
@@ -90,6 +92,11 @@ class DataText final : public DataFile {
                               [](char a, char b) { return a == b || (a == '-' && b == '_'); });
   }
 
+  static bool is_among(MemberNames names, std::string_view name) {
+    return std::ranges::any_of(names,
+                               [&](std::string_view member) { return names_member(name, member); });
+  }
+
   /// Makes `maxSize`, `max-size`, `Max Size?` and `MAX_SIZE` the same.
   static std::string folded(std::string_view name) {
     std::string out;
@@ -118,6 +125,12 @@ class DataText final : public DataFile {
     report(node, problem, {});
     rejected_.insert(tape_.offset_of(node));
   }
+  /// Records that an alias uses an anchor of the key at the tape offset `node`.
+  void note_used_holder(std::size_t node) { used_holders_.insert(node); }
+  [[nodiscard]] bool is_used_holder(ValueRef key) const {
+    return used_holders_.contains(tape_.offset_of(key));
+  }
+
   /// Records a problem that leaves the text without a value.
   void report_syntax(std::size_t offset, std::string_view problem) {
     add(offset, no_node, problem);
@@ -161,8 +174,10 @@ class DataText final : public DataFile {
     if (scalar.kind() != ValueKind::boolean ||
         (wanted != ScalarKind::string && wanted != ScalarKind::enumerator))
       return std::nullopt;
-    const std::string_view word = node_of(scalar).yaml_spelling();
-    return word.empty() ? scalar.json() : std::string(word);
+    const DataNote note = node_of(scalar).data_note();
+    if (note == DataNote::capitalized) return Value(scalar.as_bool() ? "True" : "False");
+    if (note == DataNote::upper_case) return Value(scalar.as_bool() ? "TRUE" : "FALSE");
+    return scalar.json();
   }
 
   void report_missing(ValueRef object, std::string_view name,
@@ -204,10 +219,10 @@ class DataText final : public DataFile {
     for (const MemberRef member : object.members()) {
       if (is_full()) return;
       const std::string_view key = member.key.text();
-      if (key == "//" || is_among(members, key)) continue;
-      const std::string_view meant = similar_member(members, key);
-      if (member.key.yaml_note() == YamlNote::holds_anchors && meant.empty()) continue;
-      misspelled_.emplace(tape_.offset_of(object), meant);
+      if (key == "//" || is_among(members, key) ||
+          fate_of(member.key, KeyTarget::unknown_name) == KeyFate::left_out)
+        continue;
+      misspelled_.emplace(tape_.offset_of(object), similar_member(members, key));
       report(member.key, joined({"unknown key", advice(members, key)}), key);
     }
   }
@@ -361,11 +376,6 @@ class DataText final : public DataFile {
     return best;
   }
 
-  static bool is_among(MemberNames names, std::string_view name) {
-    return std::ranges::any_of(names,
-                               [&](std::string_view member) { return names_member(name, member); });
-  }
-
   [[nodiscard]] std::string advice(MemberNames members, std::string_view key) const {
     const std::string question = suggestion(members, key);
     return question.empty() ? joined({"; expected one of ", list_of_names(members)}) : question;
@@ -388,6 +398,7 @@ class DataText final : public DataFile {
   std::vector<Problem> problems_{};
   /// The nodes about which nothing more is reported.
   std::set<std::size_t> rejected_{};
+  std::set<std::size_t> used_holders_{};
   /// The members that an unknown key suggests, by the node of its object.
   std::set<std::pair<std::size_t, std::string_view>> misspelled_{};
   /// The offsets at which lines start. It is empty until a line is needed.

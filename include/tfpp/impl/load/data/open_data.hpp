@@ -23,10 +23,10 @@ class OpenData {
   /// @param layers the first of `count` files, of which later ones win
   /// @param columns the members of a row, if the file may be a table of structs
   /// @param is_struct whether the whole file is read into a struct or an `Object`
-  /// @param keeps_anchor_keys see `YamlData`
+  /// @param is_map see `LayeredData`
   /// @throws Error if the syntax is invalid.
   OpenData(const Source* layers, std::size_t count, bool ignores_unknown_keys,
-           const MemberNames* columns, bool is_struct, bool keeps_anchor_keys);
+           const MemberNames* columns, bool is_struct, bool is_map);
   OpenData(const OpenData&) = delete;
   OpenData& operator=(const OpenData&) = delete;
   ~OpenData();

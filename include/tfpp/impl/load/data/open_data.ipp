@@ -18,8 +18,7 @@
 namespace tfpp::detail {
 
 inline std::unique_ptr<DataText> parsed_data(const Source& source, bool ignores_unknown_keys,
-                                             const MemberNames* columns, bool is_struct,
-                                             bool keeps_anchor_keys) {
+                                             const MemberNames* columns, bool is_struct) {
   const auto open = [&](DataFormat format) {
     return std::make_unique<DataText>(source.name, source.text, format, ignores_unknown_keys);
   };
@@ -35,7 +34,7 @@ inline std::unique_ptr<DataText> parsed_data(const Source& source, bool ignores_
   std::unique_ptr<DataText> other = open(format);
   if (!other->check_encoding()) return other;
   if (format == DataFormat::yaml) {
-    YamlData(*other, keeps_anchor_keys).parse(is_struct);
+    YamlData(*other).parse(is_struct);
   } else {
     TableData(*other, columns != nullptr ? *columns : MemberNames()).parse();
   }
@@ -49,14 +48,13 @@ inline void reject_moved_from(std::size_t layers) {
 }
 
 TFPP_INLINE OpenData::OpenData(const Source* layers, std::size_t count, bool ignores_unknown_keys,
-                               const MemberNames* columns, bool is_struct, bool keeps_anchor_keys) {
+                               const MemberNames* columns, bool is_struct, bool is_map) {
   reject_moved_from(count);
   std::vector<std::unique_ptr<DataText>> files(count);
   // A layer of comments alone is an empty object, which changes nothing.
   for (std::size_t i = 0; i < count; ++i)
-    files[i] = parsed_data(layers[i], ignores_unknown_keys, columns, is_struct || count > 1,
-                           keeps_anchor_keys);
-  data_ = std::make_unique<LayeredData>(std::move(files)).release();
+    files[i] = parsed_data(layers[i], ignores_unknown_keys, columns, is_struct || count > 1);
+  data_ = std::make_unique<LayeredData>(std::move(files), is_map).release();
 }
 
 TFPP_INLINE OpenData::~OpenData() { delete data_; }  // NOLINT(cppcoreguidelines-owning-memory)
@@ -73,8 +71,7 @@ TFPP_INLINE SettingPlace find_setting(const std::vector<Source>& layers, const M
     SettingLines lines;
     for (const Source& layer : layers) {
       const std::unique_ptr<DataText> file =
-          parsed_data(layer, /*ignores_unknown_keys=*/true, nullptr, /*is_struct=*/true,
-                      /*keeps_anchor_keys=*/true);
+          parsed_data(layer, /*ignores_unknown_keys=*/true, nullptr, /*is_struct=*/true);
       if (!file->has_value()) file->throw_problems();
       lines.add_layer(*file);
     }

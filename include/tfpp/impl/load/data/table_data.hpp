@@ -295,7 +295,7 @@ class TableData {
     for (std::size_t i = 0; i < columns_.size() && file_.has_value(); ++i) {
       if (columns_[i].empty() || !is_read_[i] || trimmed(row[i]).empty()) continue;
       out_.append_key(columns_[i], start);
-      out_.at(start).string(has_padding ? trimmed(row[i]) : row[i]);
+      out_.append_cell(has_padding ? trimmed(row[i]) : row[i], header_.separator == ';', start);
       name_bytes_ += columns_[i].size();
     }
     out_.close();

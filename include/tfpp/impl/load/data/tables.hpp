@@ -64,6 +64,8 @@ bool have_same_value(ViewOf view, const void* a, const void* b);
 struct MemberDefault {
   /// Returns whether the member equals a value-initialized object of its type.
   bool (*is_blank)(const void* member) = nullptr;
+  /// Returns whether the member is null, or a string, container or struct without content.
+  bool (*is_empty)(const void* member) = nullptr;
   bool is_std_optional = false;
   /// Whether `optional_members` names it, or `required_members` does not.
   bool is_listed = false;

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/load/data/tables.hpp>
+#include <tfpp/impl/load/data/typed_data.hpp>
 #include <tfpp/type.hpp>
 
 #include <optional>
@@ -72,12 +73,13 @@ TFPP_INLINE void emit_struct(ValueSink& sink, const StructMembers& members,
   for (std::size_t i = 0; i < members.names.size; ++i) {
     const ValueView value = members.views[i](members.addresses[i]);
     if (value.is_absent() && !is_set_initially(i)) continue;
-    if (value.is_absent() && Access::restores_defaults(sink))
-      fail({"the optional member ", members.names.first[i],
-            " is empty, but inside an object Terraform would give it its default; give it a value, "
-            "or remove its initial value from the struct"});
     sink.key(members.names.first[i]);
-    emit_view(sink, value);
+    if (value.is_absent()) {
+      enable_typed_defaults();
+      emit_emptied(sink);
+    } else {
+      emit_view(sink, value);
+    }
   }
   sink.end_object();
 }

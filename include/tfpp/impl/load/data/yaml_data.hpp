@@ -18,12 +18,8 @@ namespace tfpp::detail {
 /// Reads the events of a YAML document into one value, with its aliases and merge keys expanded.
 class YamlData {
  public:
-  /// @param keeps_anchor_keys whether to keep a key such as `x-base` that only holds anchors
-  YamlData(DataText& file, bool keeps_anchor_keys)
-      : file_(file),
-        keeps_anchor_keys_(keeps_anchor_keys),
-        out_(file),
-        bytes_left_(DataBuilder::most_bytes(file.contents().size())) {}
+  explicit YamlData(DataText& file)
+      : file_(file), out_(file), bytes_left_(DataBuilder::most_bytes(file.contents().size())) {}
 
   /// @param is_struct If so, a file of comments alone is an empty mapping. Otherwise it is null.
   void parse(bool is_struct) {
@@ -39,7 +35,9 @@ class YamlData {
     if (is_struct && is_blank(0) && events_.front().tag.empty())
       events_ = {{.kind = Kind::mapping, .line = 1}, {.kind = Kind::end, .line = 1}};
     link_nodes();
-    if (file_.has_value()) append(0, 0);
+    if (!file_.has_value()) return;
+    link_inner_aliases();
+    append(0, 0);
   }
 
  private:
@@ -53,7 +51,9 @@ class YamlData {
     std::size_t next = none;
     /// The node itself, or the one that an alias stands for.
     std::size_t target = none;
-    bool has_alias = false;
+    /// The last alias of the node, and of it or any of its parts. 0 means none.
+    std::size_t last_alias = 0;
+    std::size_t last_inner_alias = 0;
   };
   /// The indexes of a key and its value.
   using Entry = std::pair<std::size_t, std::size_t>;
@@ -89,7 +89,7 @@ class YamlData {
       }
       if (event.kind != Kind::alias) {
         const std::size_t earlier = std::exchange(anchors[event.anchor], i);
-        if (event.anchor != 0 && earlier != none && !links_[earlier].has_alias)
+        if (event.anchor != 0 && earlier != none && links_[earlier].last_alias == 0)
           file_.report_syntax(place_of(i),
                               joined({"this replaces the unused anchor on line ",
                                       std::to_string(events_[earlier].line),
@@ -102,12 +102,21 @@ class YamlData {
                                              : "an alias cannot refer to a value that contains it");
       } else {
         links_[i].target = target;
-        links_[target].has_alias = true;
+        links_[target].last_alias = i;
       }
       if (!has_known_tag(event))
         file_.report_syntax(place_of(i),
                             "a tag such as !include is not supported; if it is a text that starts "
                             "with !, put it in quotes");
+    }
+  }
+
+  void link_inner_aliases() {
+    for (std::size_t node = events_.size(); node-- > 0;) {
+      if (events_[node].kind == Kind::end) continue;
+      std::size_t& last = links_[node].last_inner_alias = links_[node].last_alias;
+      for (const std::size_t part : parts_of(node))
+        last = (std::max)(last, links_[part].last_inner_alias);
     }
   }
 
@@ -160,13 +169,7 @@ class YamlData {
     out_.open(is_mapping ? Tag::object : Tag::list, place_of(written));
     if (is_mapping) {
       for (const auto& [key, value] : entries_of(node, level)) {
-        const std::string& name = events_[links_[key].target].text;
-        if (level == 0 && exists_for_anchors(name, value)) {
-          if (!keeps_anchor_keys_ && is_hidden(name)) continue;
-          out_.append_anchor_key(name, place_of(key));
-        } else {
-          out_.append_key(name, place_of(key));
-        }
+        append_key(key, value, /*is_top_level=*/level == 0);
         append(value, level + 1);
       }
     } else {
@@ -181,13 +184,34 @@ class YamlData {
     out_.close();
   }
 
+  void append_key(std::size_t key, std::size_t value, bool is_top_level) {
+    const std::string& name = events_[links_[key].target].text;
+    const DataNote note = note_for_anchored(name, is_top_level);
+    if (note == DataNote::none || !is_anchored(value)) return out_.append_key(name, place_of(key));
+    out_.append_holder(name, place_of(key), note,
+                       /*is_used=*/links_[value].last_inner_alias >= links_[value].next);
+  }
+
+  /// Returns whether a value has an anchor, or has elements that all have one.
+  [[nodiscard]] bool is_anchored(std::size_t value) const {
+    const auto has_anchor = [&](std::size_t node) {
+      return events_[node].anchor != 0 && events_[node].kind != Kind::alias;
+    };
+    if (has_anchor(value)) return true;
+    const std::vector<std::size_t> parts = parts_of(value);
+    const std::size_t step = events_[value].kind == Kind::mapping ? 2 : 1;
+    for (std::size_t i = step - 1; i < parts.size(); i += step)
+      if (!has_anchor(parts[i])) return false;
+    return !parts.empty();
+  }
+
   [[nodiscard]] bool is_blank(std::size_t node) const {
     const YamlEvent& event = events_[node];
     return event.kind == Kind::scalar && event.text.empty() &&
            event.style == YamlEvent::Style::plain;
   }
   [[nodiscard]] bool is_bare_anchor(std::size_t node) const {
-    return is_blank(node) && events_[node].anchor != 0 && !links_[node].has_alias;
+    return is_blank(node) && events_[node].anchor != 0 && links_[node].last_alias == 0;
   }
 
   /// Returns as much of a line as a key can take up.
@@ -266,7 +290,15 @@ class YamlData {
       return out_.at(offset).null(LoadedForm::literal);
     if (is_any("true", "True", "TRUE") || is_any("false", "False", "FALSE"))
       return out_.append_boolean(word, offset);
-    if (is_open && text::is_json_number(word)) return out_.append_number(word, offset);
+    if (is_open && text::is_json_number(word)) {
+      // A doubtful number also holds its place.
+      const std::size_t before = file_.tape().size();
+      out_.append_number(word, offset);
+      bytes_left_ -=
+          (std::min<std::uint64_t>)(bytes_left_,
+                                    file_.tape().cursor<ValueRef>(before).yaml_place().size());
+      return;
+    }
     if (is_open && !word.contains(' ')) return out_.append_word(word, offset);
     out_.at(offset).string(word);
   }
@@ -323,8 +355,7 @@ class YamlData {
         if (winner == names.end()) {
           merged.push_back(entry);
         } else if (winner->second != none && is_blank(winner->second) && !is_blank(entry.second)) {
-          reject(winner->second,
-                 "a key without a value would drop the one from <<; delete the key, or write null");
+          reject(winner->second, problem_of_blank(BlankEffect::erases_merged));
         }
       }
       for (std::size_t i = before; i < merged.size(); ++i) names.emplace(name_of(merged[i]), none);
@@ -332,33 +363,7 @@ class YamlData {
     return merged;
   }
 
-  /// Returns whether a key has one of the prefixes that other tools use for their anchors.
-  static bool is_hidden(std::string_view key) noexcept {
-    return key.starts_with("x-") || key.starts_with('.') || key.starts_with('_');
-  }
-
-  /// Returns whether the value is there for aliases, or all its parts have anchors and one is.
-  /// An unused one may be a setting that is indented wrongly, unless its key says otherwise.
-  [[nodiscard]] bool exists_for_anchors(std::string_view key, std::size_t value) const {
-    const bool is_set_apart = is_hidden(key) || key.contains("default");
-    const auto is_preset = [&](std::size_t node) {
-      const Kind kind = events_[node].kind;
-      return kind != Kind::alias && events_[node].anchor != 0 &&
-             (links_[node].has_alias || (kind != Kind::scalar && is_set_apart));
-    };
-    if (is_preset(value)) return true;
-    const std::vector<std::size_t> parts = parts_of(value);
-    const std::size_t step = events_[value].kind == Kind::mapping ? 2 : 1;
-    bool is_used = false;
-    for (std::size_t i = step - 1; i < parts.size(); i += step) {
-      if (events_[parts[i]].anchor == 0 || events_[parts[i]].kind == Kind::alias) return false;
-      is_used = is_used || is_preset(parts[i]);
-    }
-    return is_used;
-  }
-
   DataText& file_;
-  bool keeps_anchor_keys_;
   DataBuilder out_;
   std::uint64_t bytes_left_;
   const std::vector<std::size_t>& lines_ = file_.line_starts();

@@ -22,8 +22,8 @@ namespace tfpp::detail {
 class TemplateInputs {
  public:
   /// @throws Error if a value is missing, ambiguous or invalid.
-  TemplateInputs(const Document& model, const ValueReader& values)
-      : model_(model), variables_(model) {
+  TemplateInputs(const Document& model, const ValueReader& values, bool ignores_unknown_keys)
+      : model_(model), variables_(model, ignores_unknown_keys) {
     add_values(values);
     variables_.problems().attempt([&] { reject_ambiguous_references(); });
     // A validation writes nothing, so it may use the linked libraries.
@@ -119,7 +119,10 @@ class TemplateInputs {
   void add_values(const ValueReader& values) {
     const HiddenLibraries hidden;
     for (const ObjectMember& member : values.members()) {
-      if (member.name.starts_with("local.")) {
+      const bool names_local = member.name.starts_with("local.");
+      // A reference under the name of a local value is an instruction, and not data.
+      if (!(names_local && member.value.is_expr()) && variables_.skips(member)) continue;
+      if (names_local) {
         variables_.problems().attempt([&] { keep_local(member); });
       } else if (is_expression(member.value, joined({"var.", member.name}))) {
         variables_.problems().attempt(
