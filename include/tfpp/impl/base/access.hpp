@@ -73,7 +73,6 @@ struct Access {
   TFPP_FORWARD(present)
   TFPP_FORWARD(problem)
   TFPP_FORWARD(record)
-  TFPP_FORWARD(restores_defaults)
   TFPP_FORWARD(rule)
   TFPP_FORWARD(run_with_scratch)
   TFPP_FORWARD(save)
