@@ -66,36 +66,47 @@ TFPP_ALWAYS_INLINE inline bool is_plain(const char* data, std::size_t size) noex
   return true;
 }
 
+/// Returns whether none of the `bytes` is special, and adds their dots to `dots` unless it is null.
+template <bool Markers>
+TFPP_ALWAYS_INLINE inline bool are_plain(Bytes16 bytes, unsigned* dots) noexcept {
+  if (dots != nullptr) *dots |= mask16(equal16(bytes, '.'));
+  return mask16(special_bytes<Markers>(bytes)) == 0;
+}
+
 /// Implements `copy_plain` for fewer than sixteen bytes.
 template <bool Markers>
-TFPP_ALWAYS_INLINE inline bool copy_short_plain(char* to, const char* from,
-                                                std::size_t size) noexcept {
+TFPP_ALWAYS_INLINE inline bool copy_short_plain(char* to, const char* from, std::size_t size,
+                                                unsigned* dots) noexcept {
   // The two halves may overlap, so some bytes are examined twice.
   if (size >= 8) {
     const Bytes16 bytes = load_halves16(from, from + size - 8);
     store_halves16(to, to + size - 8, bytes);
-    return mask16(special_bytes<Markers>(bytes)) == 0;
+    return are_plain<Markers>(bytes, dots);
   }
   if (size == 0) return true;
   copy_short_text(to, from, size);
   // Loading the source avoids a stall on the bytes that were just stored.
   const Bytes16 bytes = size >= 4 ? load_quarters16(from, from + size - 4)
                                   : load_three16(from[0], from[size / 2], from[size - 1]);
-  return mask16(special_bytes<Markers>(bytes)) == 0;
+  return are_plain<Markers>(bytes, dots);
 }
 
 /// Copies `size` bytes and returns whether they contain no special byte. The test is nearly free
 /// because each byte is already in a register.
+/// @param dots unless it is null, receives a bit if the bytes contain a dot
 template <bool Markers>
-TFPP_ALWAYS_INLINE inline bool copy_plain(char* to, const char* from, std::size_t size) noexcept {
-  if (size < 16) return copy_short_plain<Markers>(to, from, size);
+TFPP_ALWAYS_INLINE inline bool copy_plain(char* to, const char* from, std::size_t size,
+                                          unsigned* dots = nullptr) noexcept {
+  if (size < 16) return copy_short_plain<Markers>(to, from, size, dots);
   // The last chunk may overlap the previous chunk.
   const Bytes16 last = load16(from + size - 16);
   Bytes16 special = special_bytes<Markers>(last);
+  if (dots != nullptr) *dots |= mask16(equal16(last, '.'));
   for (std::size_t at = 0; at < size - 16; at += 16) {
     const Bytes16 bytes = load16(from + at);
     store16(to + at, bytes);
     special |= special_bytes<Markers>(bytes);
+    if (dots != nullptr) *dots |= mask16(equal16(bytes, '.'));
   }
   store16(to + size - 16, last);
   return mask16(special) == 0;
@@ -175,8 +186,10 @@ inline bool is_plain(const char* data, std::size_t size) noexcept {
 }
 
 template <bool Markers>
-inline bool copy_plain(char* to, const char* from, std::size_t size) noexcept {
+inline bool copy_plain(char* to, const char* from, std::size_t size,
+                       unsigned* dots = nullptr) noexcept {
   copy_text(to, from, size);
+  if (dots != nullptr && std::string_view(from, size).contains('.')) *dots = 1;
   return is_plain<Markers>(from, size);
 }
 

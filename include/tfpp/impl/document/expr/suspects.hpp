@@ -6,6 +6,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <cstring>
 #include <string_view>
 
 /// A string or expression is *suspect* if the program may have made a mistake in it that only the
@@ -31,62 +32,61 @@ struct Suspect {
   static constexpr Suspects any = text | iterator | dollar | address;
 };
 
-inline constexpr std::size_t longest_whole_reference = 256;
-
-/// Returns false for most strings without a dot, or too long for a reference. This runs for every
-/// string.
-TFPP_ALWAYS_INLINE inline bool may_have_dot(std::string_view string) noexcept {
+/// Returns whether an underscore is among the first 32 bytes of `string`, which has at least 4.
+TFPP_ALWAYS_INLINE inline bool has_early_underscore(std::string_view string) noexcept {
 #ifdef TFPP_HAS_VECTORS
   using namespace text;
   const char* const start = string.data();
   const std::size_t size = string.size();
-  if (size > 32) return size <= longest_whole_reference;
-  if (size >= 16)
-    return mask16(equal16(load16(start), '.') | equal16(load16(start + size - 16), '.')) != 0;
-  if (size >= 8) return mask16(equal16(load_halves16(start, start + size - 8), '.')) != 0;
-  return size > 4 && mask16(equal16(load_quarters16(start, start + size - 4), '.')) != 0;
+  if (size < 8) return mask16(equal16(load_quarters16(start, start + size - 4), '_')) != 0;
+  if (size < 16) return mask16(equal16(load_halves16(start, start + size - 8), '_')) != 0;
+  const char* const last = start + (size < 32 ? size - 16 : 16);
+  return mask16(equal16(load16(start), '_') | equal16(load16(last), '_')) != 0;
 #else
-  return string.contains('.');
+  return string.substr(0, 32).contains('_');
 #endif
 }
 
-/// Returns whether `text` starts as a reference does. The type of a resource has an underscore,
-/// which rules out most names of hosts and files.
-TFPP_NOINLINE inline bool has_start_of_reference(std::string_view text) noexcept {
-  std::size_t end = 0;
-  bool is_type = false;
-  for (; end != text.size() && text[end] != '.'; ++end) {
-    if (text[end] == '_') {
-      is_type = true;
-    } else if (text[end] < '0' && (!is_type || text[end] != '-')) {
-      return false;
-    }
-  }
-  if (end == text.size()) return false;
-  const std::string_view word(text.data(), end);
-  if (word == "var" || word == "local" || word == "each" || word == "count") return true;
-  return (is_type || word == "module" || word == "data" || word == "ephemeral" ||
-          word == "resource") &&
-         text.find_first_of(".[", end + 1) != std::string_view::npos;
+/// Returns false if `text` is certainly not a reference. This runs for many strings, so it calls
+/// nothing. The type of a resource has an underscore, unlike most names of hosts and files.
+TFPP_ALWAYS_INLINE inline bool starts_like_address(std::string_view text) noexcept {
+  const char* const start = text.data();
+  if (text.size() <= 4 || start[0] < 'A') return false;
+  return has_early_underscore(text) || std::memcmp(start, "var.", 4) == 0 ||
+         std::memcmp(start, "loca", 4) == 0 || std::memcmp(start, "modu", 4) == 0 ||
+         std::memcmp(start, "data", 4) == 0 || std::memcmp(start, "each", 4) == 0 ||
+         std::memcmp(start, "coun", 4) == 0;
 }
 
-/// Returns false if `text` is certainly not a reference.
-TFPP_ALWAYS_INLINE inline bool starts_like_address(std::string_view text) noexcept {
-  return may_have_dot(text) && has_start_of_reference(text);
+/// Like `starts_like_address`, but rules out more.
+inline bool may_be_reference(std::string_view text) noexcept {
+  if (!starts_like_address(text)) return false;
+  const std::size_t dot = text.find('.');
+  if (dot == std::string_view::npos) return false;
+  const std::string_view word = text.substr(0, dot);
+  if (word == "var" || word == "local" || word == "each" || word == "count") return true;
+  return (word.contains('_') || word == "module" || word == "data" || word == "ephemeral" ||
+          word == "resource") &&
+         text.find_first_of(".[", dot + 1) != std::string_view::npos && !text.contains(' ') &&
+         !text.contains('/');
 }
 
 /// Returns whether `text` may call `timestamp`, `plantimestamp` or `uuid`.
 inline bool has_changing_call(std::string_view text) noexcept {
-  return text.contains("timestamp()") || text.contains("uuid()");
+  for (std::size_t at = 0; (at = text.find(')', at)) != std::string_view::npos;) {
+    const std::string_view start = text.substr(0, ++at);
+    if (start.ends_with("timestamp()") || start.ends_with("uuid()")) return true;
+  }
+  return false;
 }
 
 /// Returns `Suspect::text` if a `${` or `%{` in `text` is followed by a dot within its braces, or
 /// if it has braces and a changing call. Otherwise returns `Suspect::address` if it
-/// `starts_like_address`.
+/// `may_be_reference`.
 inline Suspects suspects_in(std::string_view text) noexcept {
   constexpr std::size_t none = std::string_view::npos;
   const std::size_t first = text.find('{', 1);
-  if (first == none) return starts_like_address(text) ? Suspect::address : Suspects{0};
+  if (first == none) return may_be_reference(text) ? Suspect::address : Suspects{0};
   std::size_t dot = 0;
   for (std::size_t at = first, next = 0; at != none; at = next) {
     if (dot < at) dot = text.find('.', at);

@@ -153,8 +153,9 @@ TFPP_ALWAYS_INLINE inline char* put_simple_value(char* out,
   char* const payload = out + sizeof(Node);
   if (const std::string_view* string = value.as_text()) {
     const std::size_t size = string->size();
-    if (size > longest || starts_like_address(*string) ||
-        !text::copy_plain<true>(payload, string->data(), size))
+    unsigned dots = 0;
+    if (size > longest || !text::copy_plain<true>(payload, string->data(), size, &dots) ||
+        (dots != 0 && starts_like_address(*string)))
       return nullptr;
     write_node(out, Node{Tag::text, 0, 0, static_cast<std::uint32_t>(size)});
     return payload + size;

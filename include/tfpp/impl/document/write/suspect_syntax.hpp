@@ -101,7 +101,7 @@ inline bool refers_to_terraform(std::string_view native, IsTerraform is_terrafor
 /// The address of an object without an attribute or an index may well be meant as text.
 inline bool is_whole_reference(std::string_view text,
                                FunctionRef<bool(const SyntaxNode&)> is_declared) {
-  if (text.size() > longest_whole_reference || !text.contains('.') ||
+  if (text.size() > 256 || !text.contains('.') ||
       text.find_first_of(" \t\n/:${") != std::string_view::npos)
     return false;
   const ParsedSyntax parsed = parse_expression(text);
@@ -154,7 +154,7 @@ inline std::string expression_in_literal(std::string_view text, IsTerraform is_t
     return (is_own || !sought.may_be_name) && is_terraform(start);
   };
   const auto seeks = [&](Suspects kind) { return (sought.suspects & kind) == kind; };
-  if (seeks(Suspect::address) && starts_like_address(text) && is_whole_reference(text, is_meant))
+  if (seeks(Suspect::address) && may_be_reference(text) && is_whole_reference(text, is_meant))
     return std::string(text);
   return seeks(Suspect::text) ? interpolation_in_literal(text, is_terraform) : std::string();
 }
