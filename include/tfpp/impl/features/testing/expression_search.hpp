@@ -55,7 +55,7 @@ class ExpressionSearch {
     bool is_found = false;
     visit(root, [&](const SyntaxNode& node) {
       const bool is_local = node.kind() == SyntaxKind::reference && node.text() == "local" &&
-                            !(source.is_followed && node.index() == root.index());
+                            (!source.is_followed || node.index() != root.index());
       is_found = starts_with_sought(node) || (is_local && !follow(node, parsed.tree()));
       return is_found ? Visit::stop : Visit::inside;
     });

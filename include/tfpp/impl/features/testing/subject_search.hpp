@@ -232,7 +232,9 @@ class SubjectSearch {
 
   Candidate candidate_of(const NamedObject& object, const TestedModule& module) {
     if (object.local)
-      return {object.address(), {}, TestedValue(object.local.value(), object.local.reading())};
+      return {object.address(),
+              {},
+              TestedValue(object.local.value(), object.local.reading(), &module, &nulls_)};
     const BlockView block(object.block, tape_of(*module.document).share());
     Candidate found{block.address(),
                     {},
