@@ -207,6 +207,22 @@ BOOST_AUTO_TEST_CASE(a_validation_blames_the_caller_only_if_it_rejects_a_given_v
              Lines{"failed-validation name: A name has three letters."});
 }
 
+BOOST_AUTO_TEST_CASE(an_error_in_a_validation_blames_the_value_if_another_could_pass) {
+  const auto with_condition = [](const std::string& condition) {
+    const Document model =
+        model_with("variable zones {\ntype = list(string)\nvalidation {\ncondition = " + condition +
+                   "\nerror_message = \"No.\"\n}\n}");
+    const Object values{{"name", "abc"}, {"zones", List{"a"}}};
+    return problems_of([&] { return render_template(model, values); }).at(0);
+  };
+  for (const char* condition :
+       {R"(var.zones[1] != "")", "alltrue([for z in var.zones : tonumber(z) > 0])"})
+    BOOST_TEST(with_condition(condition) == "failed-validation zones: The value is not valid.");
+  for (const char* condition :
+       {R"(var.zones.first != "")", "alltrue([for z in var.zones : z.size > 0])"})
+    BOOST_TEST(with_condition(condition).starts_with("invalid-template zones: "), condition);
+}
+
 BOOST_AUTO_TEST_CASE(a_null_that_breaks_a_validation_is_a_wrong_value) {
   BOOST_TEST(problems_of([] { return render_template(model_with(), {{"name", nullptr}}); }).at(0) ==
              "failed-validation name: The value must not be null.");

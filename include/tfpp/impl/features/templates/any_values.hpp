@@ -6,6 +6,7 @@
 #include <tfpp/impl/base/stack.hpp>
 #include <tfpp/impl/evaluate/evaluator.hpp>
 #include <tfpp/impl/features/functions/evaluator/value_evaluator.hpp>
+#include <tfpp/impl/features/templates/positions.hpp>
 #include <tfpp/impl/features/templates/render/common_types.hpp>
 
 #include <algorithm>
@@ -57,6 +58,25 @@ class AnyValues final : public EvaluationHooks {
     if (!result.fails && part.kind() == SyntaxKind::call)
       result.fails = fails_for_any_number(part, text);
     return result;
+  }
+
+  /// Returns whether an operation at the place of `problem` fails for all values.
+  bool always_has(const ValueProblem& problem) {
+    const ValueRef source = node_of(problem.at);
+    const TextRole role = role_in_template(source, grammar::Reading::expression, problem.is_key);
+    if (role == TextRole::data) return of(problem.at).fails;
+    const ParsedSyntax parsed = parse_as(role, source.text());
+    if (!parsed.ok()) return true;
+    bool fails = false;
+    visit(parsed.tree().root(), [&](const SyntaxNode& node) {
+      const SyntaxKind kind = node.kind();
+      const bool is_operation = kind == SyntaxKind::reference || kind == SyntaxKind::postfix ||
+                                kind == SyntaxKind::call || kind == SyntaxKind::unary ||
+                                kind == SyntaxKind::binary;
+      if (is_operation && node.begin_offset() <= problem.begin && problem.begin < node.end_offset())
+        fails = fails || of(parsed.tree(), source.text(), node.index()).fails;
+    });
+    return fails || of(problem.at).fails;
   }
 
   /// Declares the iterator of a block, such as `each`.

@@ -5,6 +5,7 @@
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/compare/secrets/secret_index.hpp>
 #include <tfpp/impl/features/functions/evaluator/discarded_attributes.hpp>
+#include <tfpp/impl/features/templates/any_values.hpp>
 #include <tfpp/impl/features/templates/given_data.hpp>
 #include <tfpp/impl/features/templates/input_problems.hpp>
 #include <tfpp/impl/features/templates/typed_spelling.hpp>
@@ -163,6 +164,10 @@ class FilledVariables final : public EvaluationHooks {
     if (!result.ok() && variable.value.is_null() && !variable.has_default())
       variable.reject(joined({subject_of(validation), " fails: ", detail_of(result)}),
                       {rules::failed_validation, "The value must not be null."});
+    if (!result.ok() && reads_given_value(validation) &&
+        !any_values().always_has(result.problems.front()))
+      variable.reject(joined({subject_of(validation), " fails: ", detail_of(result)}),
+                      {rules::failed_validation, "The value is not valid."});
     if (!result.ok())
       variable.reject({subject_of(validation), " fails: ", detail_of(result)},
                       rules::invalid_template);
@@ -190,6 +195,15 @@ class FilledVariables final : public EvaluationHooks {
   }
 
   [[nodiscard]] const Document& document() const noexcept { return document_; }
+
+  /// Returns an evaluator to which the filled variables are unknown, apart from their types.
+  [[nodiscard]] AnyValues any_values() const {
+    return {document_, [this](std::string_view name) {
+              const FilledVariable* const variable = find(name);
+              return variable == nullptr ? std::nullopt
+                                         : std::optional(variable->constraint.type());
+            }};
+  }
 
   /// Searches the document and the values for secrets. Call it only to report an error.
   [[nodiscard]] std::unique_ptr<SecretIndex> secrets() const {

@@ -99,10 +99,7 @@ class RenderErrors {
   /// @param failing evaluates what has failed in `argument`
   [[noreturn]] void reject(const std::string& message, ArgumentRef argument,
                            FunctionRef<AnyValues::Result(AnyValues&)> failing) const {
-    AnyValues any(variables_.document(), [this](std::string_view name) {
-      const FilledVariable* const variable = variables_.find(name);
-      return variable == nullptr ? std::nullopt : std::optional(variable->constraint.type());
-    });
+    AnyValues any = variables_.any_values();
     AnyValues::Names deciding = enter_iterators(argument, any);
     deciding.merge(any.of({argument.value(), {}}).reads);
     AnyValues::Result part = failing(any);
