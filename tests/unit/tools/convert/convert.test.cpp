@@ -196,6 +196,13 @@ BOOST_AUTO_TEST_CASE(the_content_of_a_dynamic_block_is_a_lambda_that_captures_wh
   BOOST_TEST(has(code("[for x in rule.value : x]"), ".content(Body()"));
 }
 
+BOOST_AUTO_TEST_CASE(an_empty_list_is_set_before_the_dynamic_block_of_its_name) {
+  const std::string code = to_cpp(*load(R"({"resource": {"t": {"a": {
+      "dynamic": {"rule": {"for_each": "${var.a}", "content": {}}}, "rule": []}}}})"));
+  BOOST_TEST(has(code, ".dynamic("));
+  BOOST_TEST(code.find(R"(.set("rule", List{}))") < code.find(".dynamic("));
+}
+
 BOOST_AUTO_TEST_CASE(an_iterator_hides_no_other_name) {
   const std::string code = to_cpp(*load_file(TFPP_TESTS "/terraform/native/objects/iterators.tf"));
   for (const char* part :

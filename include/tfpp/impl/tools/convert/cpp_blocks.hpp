@@ -3,6 +3,7 @@
 
 #include <tfpp/api/document/view/block_view.hpp>
 #include <tfpp/body.hpp>
+#include <tfpp/impl/document/model/emptied_blocks.hpp>
 #include <tfpp/impl/document/tape/list_views.hpp>
 #include <tfpp/impl/document/write/assumed_blocks.hpp>
 #include <tfpp/impl/document/write/suspect_syntax.hpp>
@@ -181,7 +182,7 @@ class BlockTranslator {
     Pieces out;
     std::map<std::string_view, int> uses;
     for (const ArgumentRef each : block.items().arguments()) ++uses[each.name()];
-    for (const CommentedItem& at : commented_items(block.items())) {
+    for (const CommentedItem& at : with_empty_lists_first(block)) {
       const ArgumentRef own = at.item.as_argument();
       if (own && type != nullptr && grammar::has_word(type->leading, own.name())) {
         out.append_range(CommentCalls(at).on(own.value()).calls(own.name()));
@@ -197,6 +198,22 @@ class BlockTranslator {
       for (const ItemRef each : blocks.items()) out.push_back(item(block, type, {{}, each}));
     }
     return out;
+  }
+
+  /// Returns the items of `block`. `set` rejects an empty list after a `dynamic` block of its name,
+  /// so that list moves before it.
+  static std::vector<CommentedItem> with_empty_lists_first(BlockRef block) {
+    std::vector<CommentedItem> items = commented_items(block.items());
+    std::map<std::string_view, CommentedItem*> generators;
+    for (CommentedItem& at : items) {
+      if (is_dynamic_block(at.item) && !generates_nothing(at.item.as_block()))
+        generators.emplace(at.item.as_block().label(0), &at);
+      const ArgumentRef own = at.item.as_argument();
+      if (!own || !own.value().is_list() || !own.value().empty()) continue;
+      if (const auto first = generators.extract(own.name()))
+        std::rotate(first.mapped(), &at, &at + 1);
+    }
+    return items;
   }
 
   /// Only blocks can repeat a key in JSON.
