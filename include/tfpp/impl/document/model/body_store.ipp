@@ -137,17 +137,10 @@ inline Tape take_blocks(BodyStore& body, std::string_view type) {
   return taken;
 }
 
+/// Returns whether a `dynamic` block would take the place of an empty list `type` unnoticed.
+/// Writing reports one that the program has built over nothing; see `add_generator`.
 inline bool generates(const BodyStorage& body, std::string_view type) noexcept {
   for (BlockRef block = body.first_block(); block; block = block.next_block())
-    if (is_generator_of(block, type)) return true;
-  return false;
-}
-
-/// Returns whether `body` has an empty list `type` that a `dynamic` block would replace unnoticed.
-/// Writing reports one that the program has built over nothing; see `add_generator`.
-inline bool hides_empty_list(const BodyStore& body, std::string_view type) {
-  if (const ValueRef list = body.find_value(type); !list.is_list() || !list.empty()) return false;
-  for (const BlockRef block : body.items().blocks())
     if (is_generator_of(block, type) && !(block.is_built() && generates_nothing(block)))
       return true;
   return false;
@@ -156,29 +149,31 @@ inline bool hides_empty_list(const BodyStore& body, std::string_view type) {
 /// Implements `set_item` for a body that has nested blocks.
 TFPP_NOINLINE inline void set_among_blocks(BodyStore& body, BodyStorage& storage, const Name& name,
                                            const ValueView& value, std::source_location where) {
-  const bool may_be_list = value.as_text() == nullptr && value.as_expr() == nullptr &&
-                           value.as_natural() == nullptr && value.as_boolean() == nullptr;
-  const bool is_generated =
-      may_be_list && storage.generates_blocks() && generates(storage, name.view());
-  if (!is_generated && (!value.is_absent() || !storage.index().may_be_block(Access::key(name))))
-    return set_argument(storage, name, value, where);
-  // The name may be a part of what changes.
-  const std::string type(name.view());
-  if (value.is_absent()) {
+  if (value.is_absent() &&
+      (storage.generates_blocks() || storage.index().may_be_block(Access::key(name)))) {
+    // The name may be a part of what is erased.
+    const std::string type(name.view());
     body.erase(type);
     take_blocks(body, type);
     return;
   }
-  body.change_or_restore([&] {
-    set_argument(storage, name, value, where);
-    if (!hides_empty_list(body, type)) return;
-    change_or_undo(storage, type, [&] {
+  if (!storage.generates_blocks() || value.as_text() != nullptr || value.as_expr() != nullptr ||
+      value.as_natural() != nullptr || value.as_boolean() != nullptr ||
+      !generates(storage, name.view()))
+    return set_argument(storage, name, value, where);
+  // A range may be readable only once.
+  Value copy(nullptr);
+  try {
+    copy = Value(value);
+    if (node_of(copy).is_list() && node_of(copy).empty())
       fail(
           {"a dynamic block would still generate these blocks, although the list is empty; to "
            "remove it, call erase_blocks(\"",
-           type, "\") first; to keep it, set the list before you add that block"});
-    });
-  });
+           name.view(), "\") first; to keep it, set the list before you add that block"});
+  } catch (...) {
+    undo(storage, storage.tape().size(), name.view());
+  }
+  set_argument(storage, name, copy, where);
 }
 
 TFPP_INLINE void BodyStore::set_item(const Name& name, const ValueView& value,
