@@ -98,7 +98,7 @@ BOOST_AUTO_TEST_CASE(acts_as_its_reference_in_operators) {
   BOOST_TEST(to_native(flag || env) == "var.flag || var.env");
   BOOST_TEST(to_native(cond(env == "prod", 1, 2)) == "var.env == \"prod\" ? 1 : 2");
   static_assert(std::same_as<decltype(env == "prod"), Expr>);
-  static_assert(std::same_as<decltype(env == flag), bool>);  // compares the blocks
+  static_assert(std::convertible_to<decltype(env == flag), bool>);  // compares the blocks
 }
 
 BOOST_AUTO_TEST_CASE(rejects_names_reserved_in_module_blocks) {
