@@ -139,6 +139,8 @@ BOOST_AUTO_TEST_CASE(for_each_throws_only_for_an_evident_mistake) {
   for (const char* wrong : {"logs", "aws_s3_bukcet", "aws_s3_bukcet.*", "aws_s3bucket"})
     BOOST_TEST(rejects([&] { doc.for_each<Resource>(wrong, nothing); }, {"aws_s3_bucket"}));
   BOOST_TEST(doc.for_each<Data>("logs", nothing) == 0U);
+  doc.add(Resource("aws_iam_role_policy", "aws_iam_role"));
+  BOOST_TEST(doc.for_each<Resource>("aws_iam_role", nothing) == 0U);
   BOOST_TEST(rejects([&] { doc.for_each<Provider>("west", nothing); }, {"\"aws.west\""}));
   BOOST_TEST(doc.for_each<Provider>("provider.aws", nothing) == 0U);
   BOOST_TEST(doc.for_each<Provider>("aws", nothing) == 1U);

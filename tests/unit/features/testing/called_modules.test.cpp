@@ -59,6 +59,17 @@ BOOST_AUTO_TEST_CASE(calls_providers_and_references_are_found_in_local_modules) 
   expect_violations(Project().add(module, prod));
 }
 
+BOOST_AUTO_TEST_CASE(references_of_an_output_are_not_those_of_its_namesake_in_a_module) {
+  const ScratchDirectory folder;
+  folder.write(
+      {{"main.tf", to_hcl(Document().add(Variable("t"), Output("id").value(1),
+                                         Module("m").source("./m").set("t", 2)))},
+       {"m/main.tf", to_hcl(Document().add(Variable("t"), Output("id").value(var("t"))))}});
+  const std::filesystem::path path(folder.path());
+  BOOST_TEST(!references(path, "output.id", "var.t"));
+  BOOST_TEST(references(path, "output.*", "var.t"));
+}
+
 BOOST_AUTO_TEST_CASE(an_installed_module_adds_resources_but_no_calls_or_providers) {
   const ScratchDirectory folder;
   folder.write(

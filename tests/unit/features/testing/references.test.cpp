@@ -111,7 +111,7 @@ BOOST_AUTO_TEST_CASE(reads_the_target_as_a_selector_does) {
                          "output.elsewhere", "data.*", "", "."})
     BOOST_TEST(result(text, "output.*", to) == "cannot tell", to);
   BOOST_TEST(says(references(load(text, {.name = "a.tf"}), "output.*", "var.db_pasword").message(),
-                  {"nothing has that address; did you mean var.db_password?"}));
+                  {"because there is no var.db_pasword; did you mean var.db_password?"}));
 }
 
 BOOST_AUTO_TEST_CASE(follows_the_part_of_a_local_value_that_is_read) {

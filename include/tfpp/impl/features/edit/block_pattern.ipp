@@ -29,6 +29,8 @@ inline void reject_mistaken_type(const VisitedBlocks& visited, const ObjectPatte
                                  const std::vector<const Document*>& documents) {
   const std::string& type = pattern.parts().front();
   const bool may_be_name = pattern.parts().size() == 1 && visited.type.empty();
+  // A block is sometimes named after another type of its provider, such as `aws_iam_role`.
+  const std::string provider = type.substr(0, type.find('_')) + '_';
   std::string advice;
   std::string_view previous;
   for (const Document* document : documents) {
@@ -36,7 +38,8 @@ inline void reject_mistaken_type(const VisitedBlocks& visited, const ObjectPatte
       const std::vector<std::string_view> names = names_of(one.block);
       if (names.size() != 2 || matches_glob(type, names[0])) return;
       if (!advice.empty()) continue;
-      if (may_be_name && names[1] == type) {
+      if (may_be_name && names[1] == type &&
+          !(type.contains('_') && names[0].starts_with(provider))) {
         advice = joined({"is a name, not a type; write \"", names[0], ".", type,
                          "\", or, if you do mean a type, \"", type, ".*\""});
       } else if (exchange_value(previous, names[0]) != names[0] && misspells(type, names[0])) {

@@ -23,16 +23,19 @@ namespace detail {
 class ReferenceSearch {
  public:
   ReferenceSearch(const testing::Subject& subject, std::string_view from, std::string_view to)
-      : modules_(subject, Reach::local_modules),
-        from_(from),
-        to_(to),
-        source_(pattern_for(from, "variable local module provider output")),
-        target_(pattern_for(to, "variable local module provider")) {}
+      : from_(from), to_(to), modules_(std::in_place, subject, Reach::no_modules) {
+    // As in a selector, `output.id` means the subject's own, although its modules have one too.
+    if (reach_of(source_.type()) != Reach::no_modules || !modules_->declares(source_)) {
+      modules_.emplace(subject, Reach::local_modules);
+      source_ = pattern_for(from, source_types);
+    }
+    target_ = ReferenceTarget(pattern_for(to, target_types));
+  }
 
   testing::Verdict judge() {
     using testing::Verdict;
     std::set<const Document*> searched;
-    for (const SearchedModules::Module& module : modules_.all()) {
+    for (const SearchedModules::Module& module : modules_->all()) {
       if (!searched.insert(module.scope->document).second) continue;
       if (std::optional<std::string> found = search(module)) return {true, std::move(*found)};
     }
@@ -55,8 +58,12 @@ class ReferenceSearch {
  private:
   using Match = ReferenceTarget::Match;
 
+  /// The types of the objects whose prefix may be omitted.
+  static constexpr std::string_view source_types = "variable local module provider output";
+  static constexpr std::string_view target_types = "variable local module provider";
+
   [[nodiscard]] bool is_declared(const ObjectPattern& pattern) const {
-    return std::ranges::any_of(modules_.all(), [&](const SearchedModules::Module& module) {
+    return std::ranges::any_of(modules_->all(), [&](const SearchedModules::Module& module) {
       return !BlockFinder(*module.scope->document).find_declared(pattern).empty();
     });
   }
@@ -106,28 +113,28 @@ class ReferenceSearch {
     const grammar::BlockType* const row = find_top_level(pattern.type());
     if (row != nullptr && find_address_root(*row) == nullptr && row != grammar::provider_block)
       return joined({"references to ", row->name, " blocks are not searched for"});
-    for (const SearchedModules::Module& module : modules_.all()) {
+    for (const SearchedModules::Module& module : modules_->all()) {
       if (!module.prefix.empty() && to_.starts_with(module.prefix) &&
           is_declared(ObjectPattern::of_any_type(to_.substr(module.prefix.size()))))
         return "that name has a module path; omit it";
     }
     if (has_target_ || is_declared(pattern.without_attributes()) || is_declared(pattern)) return {};
-    for (const SearchedModules::Module& module : modules_.all()) {
+    for (const SearchedModules::Module& module : modules_->all()) {
       for (const BlockReference& one : module.scope->document->references())
         if (target_.match({one.to, AddressKind::resource}) != Match::other_object) return {};
     }
-    const std::string hint = hint_for(pattern.without_attributes().text());
-    return joined({"nothing has that address",
-                   hint.empty() ? "; to test that there is no such block, use none" : hint});
+    const std::string object = pattern.without_attributes().text();
+    const std::string hint = hint_for(object);
+    return joined({"there is no ", object, hint.empty() ? "; to test for that, use none" : hint});
   }
 
   [[nodiscard]] std::string doubt_about_modules() const {
     const bool may_be_inside =
         source_.type().empty() || reach_of(source_.type()) != Reach::no_modules;
-    if (!may_be_inside || modules_.left_out().empty() || modules_.declares(source_) ||
-        modules_.declares(target_.pattern().without_attributes()))
+    if (!may_be_inside || modules_->left_out().empty() || modules_->declares(source_) ||
+        modules_->declares(target_.pattern().without_attributes()))
       return {};
-    return modules_.left_out() + "to test only the subject's own blocks, give an exact address";
+    return modules_->left_out() + "to test only the subject's own blocks, give an exact address";
   }
 
   [[nodiscard]] std::string hint_for(std::string_view given) const {
@@ -135,7 +142,7 @@ class ReferenceSearch {
       return joined({": the name ", problem});
     std::string hint;
     SimilarNames similar(given);
-    const BlockFinder finder(*modules_.all().front().scope->document);
+    const BlockFinder finder(*modules_->all().front().scope->document);
     for (const NamedObject& one : finder.find_all(ObjectPattern::of_any_type("*"))) {
       const std::string address = one.address();
       const std::string_view whole = address;
@@ -146,11 +153,11 @@ class ReferenceSearch {
     return hint;
   }
 
-  SearchedModules modules_;
   std::string_view from_;
   std::string_view to_;
-  ObjectPattern source_;
-  ReferenceTarget target_;
+  std::optional<SearchedModules> modules_;
+  ObjectPattern source_ = pattern_for(from_, source_types);
+  ReferenceTarget target_{ObjectPattern::of_any_type(to_)};
   bool has_source_ = false;
   bool has_target_ = false;
   std::string doubt_{};
