@@ -101,6 +101,28 @@ BOOST_AUTO_TEST_CASE(a_template_has_the_text_of_its_local_values) {
              'y');
 }
 
+BOOST_AUTO_TEST_CASE(a_local_value_inside_an_expected_expression_proves_no_difference) {
+  BOOST_TEST(sees(R"("${local.pw}/*")", with("v", tmpl("{}/*", var("pw")))) == 'y');
+  BOOST_TEST(sees(R"("${local.pw}/a")", with("v", tmpl("{}/*", var("pw")))) == 'n');
+  BOOST_TEST(sees("lower(local.alias)", with("v", expr("lower(var.pw)"))) == '?');
+  BOOST_TEST(sees("lower(local.alias)", with("v", expr("lower(var.other)"))) == 'n');
+  BOOST_TEST(sees("upper(local.alias)", with("v", expr("lower(var.pw)"))) == 'n');
+  BOOST_TEST(sees("t_b.b[local.port].id", with("v", expr("t_b.b[0].id"))) == '?');
+  BOOST_TEST(sees("trimspace(local.pw)", with("v", source_text(substring("var.pw")))) == '?');
+  BOOST_TEST(sees("local.zones", with("v", source_text(substring("var.zone")))) == '?');
+}
+
+BOOST_AUTO_TEST_CASE(a_step_after_an_unknown_choice_may_complete_the_expected_reference) {
+  const std::string locals =
+      "all = { a = t_b.public, b = t_b.private }\ndb = merge(var.db, { a = 1 })";
+  for (const char* value : {"(var.on ? t_b.public : t_b.private).id", "local.all[var.k].id"}) {
+    BOOST_TEST(matches(value, with("v", expr("t_b.public.id")), locals) == '?', value);
+    BOOST_TEST(matches(value, with("v", expr("t_b.other.id")), locals) == 'n', value);
+  }
+  for (const char* value : {"local.db.password", R"(trimspace(var.db["password"]))"})
+    BOOST_TEST(matches(value, with("v", expr("var.db.password")), locals) == '?', value);
+}
+
 BOOST_AUTO_TEST_CASE(a_test_may_still_name_the_local_value) {
   BOOST_TEST(sees("local.tags", with("v", local("tags"))) == 'y');
   BOOST_TEST(sees("local.tags", with("v", not_(local("tags")))) == 'n');

@@ -127,6 +127,7 @@ BOOST_AUTO_TEST_CASE(follows_the_part_of_a_local_value_that_is_read) {
         alias  = local.both
         keyed  = { name = "a", (var.env) = var.pw }
         key    = x_key.k
+        keys   = x_key.k[*]
         cycle  = local.cycle.a
       }
       output "o" { value = )" +
@@ -142,6 +143,7 @@ BOOST_AUTO_TEST_CASE(follows_the_part_of_a_local_value_that_is_read) {
   BOOST_TEST(refers("local.nested", "local.nested") == "passes");
   BOOST_TEST(refers("local.key.arn", "x_key.k.arn") == "passes");
   BOOST_TEST(refers("local.key.id", "x_key.k.arn") == "fails");
+  BOOST_TEST(refers("local.keys[0].arn", "x_key.k.arn") == "cannot tell");
   BOOST_TEST(refers("local.key", "x_key.k.arn") == "cannot tell");
   BOOST_TEST(refers("local.of_another_file", "var.pw") == "cannot tell");
 }

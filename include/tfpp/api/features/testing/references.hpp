@@ -17,8 +17,8 @@ namespace tfpp::testing {
 ///     BOOST_TEST(references(doc, "output.arn", "aws_kms_key.main.arn"));
 ///
 /// The address in `to` may be followed by attributes and keys. The result is "cannot tell" if
-/// `from` only uses the whole object, or a computed key, that may lead there. So it is if there is
-/// no `from`, or if the subject neither declares `to` nor refers to it anywhere.
+/// `from` only uses the whole object, or a computed key, that may lead there. It also cannot tell
+/// if there is no `from`, or if the subject neither declares `to` nor refers to it anywhere.
 ///
 /// The failure message lists the references that were found.
 Verdict references(const Subject& subject, std::string_view from, std::string_view to);

@@ -9,6 +9,7 @@
 #include <tfpp/impl/document/tape/tape_encoder.hpp>
 #include <tfpp/impl/evaluate/convert.hpp>
 #include <tfpp/impl/features/check/module/open_text.hpp>
+#include <tfpp/impl/features/testing/block_index.hpp>
 #include <tfpp/impl/features/testing/syntax_value.hpp>
 #include <tfpp/impl/features/testing/template_pieces.hpp>
 #include <tfpp/impl/language/credentials/secret_text.hpp>
@@ -18,6 +19,7 @@
 #include <cstddef>
 #include <deque>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -234,7 +236,8 @@ class PossibleValues {
     const std::string name(name_in(*root.begin()));
     add_steps(tree, walk);
     const bool is_new = module_ != nullptr && walk.entered.insert(name).second;
-    return go_on(walk, is_new ? node_of(module_->local(name)) : ValueRef(), open);
+    if (is_new && index_ == nullptr) index_ = BlockIndex::of(*module_);
+    return go_on(walk, is_new ? node_of(index_->local(name)) : ValueRef(), open);
   }
 
   static std::string_view name_in(const SyntaxNode& step) {
@@ -396,6 +399,7 @@ class PossibleValues {
   }
 
   const Document* module_;
+  std::shared_ptr<const BlockIndex> index_{};
   const SecretNodes* secrets_;
   std::deque<Value> storage_{};
   std::size_t work_ = 0;

@@ -125,7 +125,9 @@ class ReferenceSearch {
     }
     const std::string object = pattern.without_attributes().text();
     const std::string hint = hint_for(object);
-    return joined({"there is no ", object, hint.empty() ? "; to test for that, use none" : hint});
+    return joined(
+        {"there is no ", object,
+         hint.empty() ? "; to test that a block is absent, call none(doc, selector)" : hint});
   }
 
   [[nodiscard]] std::string doubt_about_modules() const {

@@ -172,6 +172,8 @@ class TestedValue {
   [[nodiscard]] bool is_open_merge() const;
   /// Returns whether `expression` may be a part of what is written here, or of its local values.
   [[nodiscard]] bool may_include(ValueRef expression) const;
+  /// Returns whether `condition` holds for the expression here, or for one in its local values.
+  [[nodiscard]] bool any_expression(FunctionRef<bool(ValueRef)> condition) const;
   /// Returns the place of the data that this string encodes. It may use the same local values.
   [[nodiscard]] TestedValue decoded(ValueRef content, grammar::Reading reading) const;
 

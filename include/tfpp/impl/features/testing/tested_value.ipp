@@ -360,10 +360,20 @@ TFPP_INLINE bool TestedValue::is_open_merge() const {
 }
 
 TFPP_INLINE bool TestedValue::may_include(ValueRef expression) const {
-  ExpressionSearch search(definitions_.module, expression);
-  if (value_) return is_live(reading_) && search.may_be_in(as_written().value_);
-  return std::ranges::any_of(
-      blocks_, [&](const BlockView& block) { return search.may_be_in(node_of(block)); });
+  const auto is_in = [&](NodeRef whole, bool reads_locals) {
+    return ExpressionSearch(definitions_.module, whole).may_have(expression, reads_locals);
+  };
+  if (!value_)
+    return std::ranges::any_of(blocks_,
+                               [&](const BlockView& one) { return is_in(node_of(one), true); });
+  // What is written may use local values that this value has already replaced.
+  return is_live(reading_) &&
+         (is_in(value_, true) || (origin_ && is_in(as_written().value_, false)));
+}
+
+TFPP_INLINE bool TestedValue::any_expression(FunctionRef<bool(ValueRef)> condition) const {
+  const ExpressionSearch search(definitions_.module, value_);
+  return std::ranges::any_of(search.sources(), condition, &ExpressionSearch::Source::expression);
 }
 
 TFPP_INLINE TestedValue TestedValue::decoded(ValueRef content, grammar::Reading reading) const {

@@ -25,13 +25,12 @@ inline std::string source_of(const TestedValue& place) {
 /// stands for, such as the definition of a local value.
 inline bool may_stand_for_source(const TestedValue& place,
                                  FunctionRef<bool(const std::string&)> accepts) {
-  for (const TestedValue& value : place.possible_values()) {
+  for (const TestedValue& value : place.possible_values())
     if ((value.form() == Found::text || value.is_expression()) && accepts(source_of(value)))
       return true;
-    for (const ValueRef spelling : value.spellings())
-      if (accepts(source_of(TestedValue(spelling, grammar::Reading::expression)))) return true;
-  }
-  return false;
+  return place.is_expression() && place.any_expression([&](ValueRef expression) {
+    return accepts(source_of(TestedValue(expression, grammar::Reading::expression)));
+  });
 }
 
 inline constexpr std::string_view other_source_matches =

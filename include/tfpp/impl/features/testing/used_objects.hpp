@@ -120,7 +120,9 @@ class UsedObjects {
         if (step.end_offset() > reference.end) use.steps.push_back(UsedStep::of(step, text));
       const std::string_view source =
           text.substr(node.begin_offset(), node.end_offset() - node.begin_offset());
-      if (!rest.empty() && (text == source || text == joined({"${", source, "}"})))
+      // After a splat, a further step would apply to each element instead of the list.
+      if (!rest.empty() && !source.contains('*') &&
+          (text == source || text == joined({"${", source, "}"})))
         use.steps.insert(use.steps.end(), rest.begin(), rest.end());
       found_.emplace_back(way).use = std::move(use);
     };

@@ -101,7 +101,9 @@ class ValueRule final : public MatcherRule {
         if (is_written_at(element)) return record.misfit(description(), place, Wanted::string);
     }
     if (place.may_include(expected_.value()))
-      return record.doubt(description(), place, "the expected expression may be a part of it");
+      return record.doubt(
+          description(), place,
+          "the expected expression may be a part of it, or of a local value that it uses");
     record.fail(description(), place.wording());
   }
 
