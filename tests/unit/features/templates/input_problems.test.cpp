@@ -158,6 +158,7 @@ BOOST_AUTO_TEST_CASE(a_value_is_blamed_if_another_of_its_type_could_succeed) {
   blames("v = lookup({ a = 1 }, var.text)", "text", "large");
   blames(R"(v = index(["a"], var.text))", "text", "large");
   blames(R"(v = format("%d", var.text))", "text", "large");
+  blames(R"(v = formatdate("YYYY", var.text))", "text", "large");
   blames(R"(v = "a${cidrsubnet(var.text, 8, 1)}")", "text", "large");
   blames(R"(v = cidrsubnet("10.0.0.0/16", 1, var.queues))", "queues", 9);
   blames(R"(v = cidrhost("10.0.0.0/30", var.queues))", "queues", 9);
@@ -180,15 +181,26 @@ BOOST_AUTO_TEST_CASE(the_template_is_blamed_if_an_expression_fails_for_every_val
                       {"text", "large"},
                       {"zones", List{"a"}},
                       {"disks", Object{{"a", Object{{"size", 1}}}}}};
-  for (const char* body :
-       {"v = var.text.size", "v = upper(var.zones)", "v = var.zones.first", "count = var.zones",
-        "count = -1", "for_each = var.zones", "v = var.disks.a.sise", "v = local.size.cpuu",
-        "v = local.sizes[var.text].cpuu", R"(v = "${var.text}${local.sizes.huge}")",
-        "v = var.queues > 0 ? local.sizes.huge : null", "v = [for disk in var.disks : disk.sise]",
-        R"(v = cidrsubnet("10.0/16", 8, var.queues))", "v = upper(var.text, 1)",
-        "for_each = var.disks\nv = each.value.sise",
-        "dynamic d {\nfor_each = var.text\ncontent {}\n}",
-        "dynamic d {\nfor_each = var.disks\ncontent { v = d.value.sise }\n}"})
+  for (const char* body : {"v = var.text.size",
+                           "v = upper(var.zones)",
+                           "v = var.zones.first",
+                           "count = var.zones",
+                           "count = -1",
+                           "for_each = var.zones",
+                           "v = var.disks.a.sise",
+                           "v = local.size.cpuu",
+                           "v = local.sizes[var.text].cpuu",
+                           R"(v = "${var.text}${local.sizes.huge}")",
+                           "v = var.queues > 0 ? local.sizes.huge : null",
+                           "v = [for disk in var.disks : disk.sise]",
+                           R"(v = cidrsubnet("10.0/16", 8, var.queues))",
+                           "v = upper(var.text, 1)",
+                           R"(v = format("%s %s", var.text))",
+                           R"(v = format("%s-%d", var.text, "x"))",
+                           R"(v = formatdate("QQQ", var.text))",
+                           "for_each = var.disks\nv = each.value.sise",
+                           "dynamic d {\nfor_each = var.text\ncontent {}\n}",
+                           "dynamic d {\nfor_each = var.disks\ncontent { v = d.value.sise }\n}"})
     BOOST_TEST(blame_for(body, values) == "invalid-template :",
                body << ' ' << blame_for(body, values));
 }

@@ -133,6 +133,7 @@ BOOST_AUTO_TEST_CASE(a_yaml_number_takes_the_type_of_the_default) {
              R"({"a":[1,2.0]})");
   BOOST_TEST(from_yaml("type = object({ a = optional(any, 0.5) })", "v: {a: 2.0}") ==
              R"({"a":2.0})");
+  BOOST_TEST(from_yaml(R"(default = [80, "http"])", "v: [443, 8080]") == "[443,8080]");
   BOOST_TEST(from_yaml("default = 0", "v: 1_000") == "1000");
   BOOST_TEST(from_yaml("default = 0", "v: 10.0.0.1") == R"("10.0.0.1")");
   BOOST_TEST(from_yaml("default = 0", "v: 0755").contains("may be octal"));
@@ -162,6 +163,11 @@ BOOST_AUTO_TEST_CASE(a_key_without_a_value_takes_only_an_empty_default) {
   BOOST_TEST(from_yaml("default = \"\"", "v:") == R"("")");
   for (const char* declaration : {"default = [1]", "default = 0", "default = false"})
     BOOST_TEST(from_yaml(declaration, "v:").contains("the key has no value"));
+  const std::string open = R"(object({ allow = optional(list(string), ["all"]) }))";
+  BOOST_TEST(from_yaml("type = " + open + "\ndefault = {}", "v:").contains("the key has no value"));
+  BOOST_TEST(from_yaml("type = object({ n = optional(" + open + ", {}) })", "v:\n  n:")
+                 .contains("the key has no value"));
+  BOOST_TEST(from_yaml("type = map(" + open + ")\ndefault = {}", "v:") == "{}");
   const auto with_default = [](const std::string& fallback, const std::string& text) {
     return from_yaml("type = list(object({ allow = optional(list(string)" + fallback + ") }))",
                      "v:\n- allow:" + text);

@@ -120,12 +120,22 @@ class AnyValues final : public EvaluationHooks {
     return {result.value, std::exchange(reads_, std::move(outer)), !result.ok()};
   }
 
+  /// Returns a string that suits any format of `function`, or nothing if it takes no format.
+  static std::string_view text_for_format(std::string_view function) {
+    if (function == "formatdate") return "2000-01-01T00:00:00Z";
+    return function == "format" || function == "formatlist" ? "1" : "";
+  }
+
   /// A call with an unknown argument is not made, so this tries some numbers. The same error for
-  /// all of them comes from another argument, as in `cidrsubnet("10.0/16", 8, var.n)`.
+  /// all of them comes from another argument, as in `cidrsubnet("10.0/16", 8, var.n)`. A constant
+  /// format is tested in the same way, as in `format("%s %s", var.name)`.
   bool fails_for_any_number(const SyntaxNode& call, std::string_view text) {
     std::map<SyntaxIndex, EvaluatedValue> arguments;
     for (const SyntaxNode argument : call) {
-      const EvaluatedValue& value = arguments[argument.index()] = evaluated(argument, text).value;
+      const std::string_view sample = arguments.empty() ? "" : text_for_format(call.text());
+      EvaluatedValue& value = arguments[argument.index()] = evaluated(argument, text).value;
+      if (!value.is_known() && value.kind() == EvaluatedKind::string && !sample.empty())
+        value = EvaluatedValue::string(sample);
       if (!value.is_wholly_known() && value.kind() != EvaluatedKind::number) return false;
     }
     std::set<std::string> details;

@@ -309,9 +309,13 @@ class FilledVariables final : public EvaluationHooks {
 
   /// Handles a key without a value for a variable that has a default.
   void add_blank(const BlockView& variable, const ValueReader& blank) {
+    const ValueReader type = variable.argument("type");
+    const TypeConstraint constraint =
+        type.exists() ? TypeConstraint(type.as_type()) : TypeConstraint();
     const std::string problem =
-        problem_of_blank(is_empty_default(default_of(variable)) ? BlankEffect::empty
-                                                                : BlankEffect::overrides_default);
+        problem_of_blank(is_empty_default(default_of(variable), constraint.defaults())
+                             ? BlankEffect::empty
+                             : BlankEffect::overrides_default);
     if (!problem.empty()) start(variable.label(0), blank).reject({problem});
     // Without a value, these stay variables.
     if (!variable.argument("sensitive").value_or(false) &&

@@ -18,7 +18,13 @@
 namespace tfpp::detail {
 
 /// Returns whether a default is null, `""`, `[]` or `{}`. An object type adds nulls to the last.
-inline bool is_empty_default(const EvaluatedValue& value) {
+/// @param inner the defaults that the type would put into it, or null
+inline bool is_empty_default(const EvaluatedValue& value, const TypeDefaults* inner) {
+  const auto is_empty = [&](const auto& attribute) {
+    return is_empty_default(attribute.second, inner->find(true, attribute.first));
+  };
+  if (inner != nullptr && !value.is_null() && !std::ranges::all_of(inner->values, is_empty))
+    return false;
   if (!value.has_content()) return value.is_null();
   if (value.kind() == EvaluatedKind::string) return value.as_string().empty();
   if (value.kind() == EvaluatedKind::object)
@@ -92,7 +98,7 @@ class GivenData {
       const std::string index = std::to_string(count);
       path_.append("[").append(index).append("]");
       append(element, {element_of(expected.declared, count), defaults_in(expected, index),
-                       shared.is_dynamic() ? element_of(expected.sample, count) : shared});
+                       is_for_strings_ ? element_of(expected.sample, count) : shared});
       path_.resize(path_size);
       ++count;
     }
@@ -135,8 +141,9 @@ class GivenData {
     if (const EvaluatedValue* const fallback = default_of(outer, name)) {
       expected.sample = fallback->type();
       if (is_blank_key(member.value))
-        report(problem_of_blank(is_empty_default(*fallback) ? BlankEffect::empty
-                                                            : BlankEffect::takes_default));
+        report(problem_of_blank(is_empty_default(*fallback, expected.defaults)
+                                    ? BlankEffect::empty
+                                    : BlankEffect::takes_default));
     }
     // A default has types for its own keys only, because a version may follow a ratio.
     if (const EvaluatedType* const sample = member_of(outer.sample, name);
