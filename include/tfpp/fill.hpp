@@ -52,11 +52,11 @@ struct TemplateOptions {
 ///   YAML key such as `x-base` or `defaults` that holds an anchor.
 /// @param options can allow unknown keys
 /// @throws Error for an unknown name at any depth, a wrong type, a validation that fails or cannot
-/// be decided, a
-///   literal for a sensitive or ephemeral variable, or a reference that a loop would capture. Also
-///   if a variable is used where it cannot be replaced, as in `ignore_changes = [var.p]`, or
-///   if a C++ string in `document` or `values` has a reference; see `as_is`. The document is then
-///   unchanged, and the error has `diagnostics` as for `render_template`.
+///   be decided, a literal for a sensitive or ephemeral variable, or a reference that a loop would
+///   capture. Also if a variable is used where it cannot be replaced, as in
+///   `ignore_changes = [var.p]`, or if a C++ string in `document` or `values` has a reference; see
+///   `as_is`. The document is then unchanged, and the error has `diagnostics` as for
+///   `render_template`.
 void fill_variables(Document& document, const ValueView& values,
                     const TemplateOptions& options = {});
 

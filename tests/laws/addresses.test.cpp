@@ -194,7 +194,7 @@ std::vector<Row> edits() {
   const auto move_away = [](Document& doc, const Kind& kind) {
     Document other;
     move_block(doc, kind.address, other);
-    BOOST_TEST(other.size() == 1U);
+    BOOST_TEST(other.size() == (kind.type == "terraform" ? 2U : 1U));
   };
   const std::array<std::string_view, kind_count> removed{
       "-aws_s3_bucket.logs",   missing,         suggests, missing, "-local.a",

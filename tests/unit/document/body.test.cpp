@@ -250,7 +250,7 @@ BOOST_AUTO_TEST_CASE(rejects_a_block_and_an_incompatible_argument_of_the_same_na
   body.block("tags", {});
   BOOST_CHECK_THROW(body.set("tags", nullptr), Error);
   body.set("tags", std::optional<int>());
-  BOOST_TEST(body_text(body) == R"({"tags":{}})");
+  BOOST_TEST(body_text(body) == "{}");
   // The conflict is also detected in large bodies and in copies.
   Body many;
   for (int i = 0; i < 100; ++i)

@@ -125,9 +125,9 @@ BOOST_AUTO_TEST_CASE(any_other_holder_in_a_map_throws) {
   for (const std::string name : {"x-base", ".base", "_base", "defaults"}) {
     const LoadedValue file = yaml("services:\n  " + name + ": &d {}\n  web: *d");
     const auto values = file.as<Object>();
-    const std::string keep = name + ": *NAME";
-    BOOST_TEST(
-        rejects([&] { return file.as<Settings>(); }, {"a.yaml:2", "top-level key x-", keep}));
+    const std::string keep = name + ": *name";
+    BOOST_TEST(rejects([&] { return file.as<Settings>(); },
+                       {"a.yaml:2", "top-level key, as in `x-", keep}));
     BOOST_TEST(rejects([&] { return json_of(values); }, {keep}));
     BOOST_TEST(rejects([&] { return json_of(raw(values)); }, {keep}));
     BOOST_TEST(rejects([&] { return render_template(model(), values); }, {keep}));

@@ -96,7 +96,8 @@ class BodyStore : public ExpressionOperators {
   /// removes it. The body is unchanged if this throws.
   void set(const Name& name, const ValueView& value, std::source_location where = no_location);
 
-  /// Like `set`, but also minds the nested blocks called `name`; see `FluentBody::set`.
+  /// Like `set`, but an empty optional also removes the nested blocks called `name`; see
+  /// `FluentBody::set`.
   void set_item(const Name& name, const ValueView& value, std::source_location where);
 
   /// Sets the arguments of a braced list. Throws `Error` if one is already set.

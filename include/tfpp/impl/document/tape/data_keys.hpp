@@ -9,6 +9,9 @@
 
 /// Decides about the YAML keys that may not be data: those that hold anchors, and those without a
 /// value. Structs, maps, templates and `set_arguments` all ask here.
+///
+/// A *holder* is a key such as `x-base: &base {...}`, whose name and anchor suggest that it exists
+/// only so that other entries can copy from it.
 namespace tfpp::detail {
 
 /// Returns the note for a key whose value has an anchor, or has only parts with anchors. It is
@@ -45,12 +48,11 @@ inline KeyFate fate_of(ValueRef key, KeyTarget target) noexcept {
 
 /// Explains why a map rejects the holder `key`.
 inline std::string holder_in_map(std::string_view key) {
-  const std::size_t prefix = key.starts_with("x-") ? 2 : key.starts_with('d') ? 0 : 1;
-  return joined({"the key ", key,
-                 " has an anchor, so it may not be meant as an entry; to drop it, make it a "
-                 "top-level key x-",
-                 key.substr(prefix), "; to keep it, do the same, and write ", key,
-                 ": *NAME in its place"});
+  return joined(
+      {"the key ", key,
+       " has an anchor, so it may not be meant as an entry; to drop it, move its value to a "
+       "top-level key, as in `x-shared: &name VALUE`; to keep it, also write `",
+       key, ": *name` in its place"});
 }
 
 /// Explains why a later layer must not set the holder `key`.
@@ -80,7 +82,7 @@ enum class BlankEffect : std::uint8_t {
 };
 
 /// Returns why a key must have a value, or an empty string if it need not. Commenting out the last
-/// element or member leaves such a key, so it must never stand for more than nothing.
+/// element or member leaves such a key, so it is accepted only if the result is empty.
 /// @param earlier the layer whose value would be erased
 inline std::string problem_of_blank(BlankEffect effect, std::string_view earlier = {}) {
   constexpr std::string_view start = "the key has no value; ";

@@ -19,12 +19,15 @@ TFPP_INLINE NamedObjects BlockFinder::find_all(const BlockAddress& address) cons
   const BlockRef found = block(first);
   if (address.local) return {{first, found, found.items().argument(*address.local)}};
   NamedObjects out{{first, found}};
+  const std::string_view identity = found.row().identity;
+  const bool is_type_alone = address.identity != identity_of(found.row(), found.items());
   for (std::uint32_t at = tree_.entry(first).next; at != BlockTree::none;
        at = tree_.entry(at).next) {
-    const NamedObject other{at, block(at)};
-    if (other.address() == out.front().address()) {
-      out.push_back(other);
-    } else if (address.identity != identity_of(found.row(), found.items())) {
+    const BlockRef other = block(at);
+    if (argument_text_of(other, identity) == argument_text_of(found, identity) &&
+        same_labels(other, found)) {
+      out.push_back({at, other});
+    } else if (is_type_alone) {
       fail({"there are several ", address.type, " blocks; name one, such as ",
             out.front().address(), ", or list them with blocks(\"", address.type, "\")"});
     }

@@ -352,10 +352,13 @@ TFPP_INLINE void move_block(Document& from, std::string_view address, Document& 
   } else {
     locals = added.used_by(detail::node_of(block));
     for (const std::string& local : locals) detail::require_same_value(local, from, address, to);
-    to.add(block.copy<Block>());
-    const std::uint32_t entry = detail::BlockFinder(from).require(address).front().entry;
-    if (detail::Checkpoint::is_edited(to))
-      detail::Checkpoint::record(from, {.moved = detail::tree_of(from).entry(entry).serial});
+    const detail::NamedObjects objects = detail::BlockFinder(from).require(address);
+    // A document is added completely or not at all.
+    Document moved = detail::DocumentAccess::make(to.kind());
+    for (const detail::NamedObject& one : objects) moved.add(BlockView(one.block).copy<Block>());
+    to.add(moved);
+    const std::size_t serial = detail::tree_of(from).entry(objects.front().entry).serial;
+    if (detail::Checkpoint::is_edited(to)) detail::Checkpoint::record(from, {.moved = serial});
   }
   detail::DocumentAccess::inherit_loss(to, from);
   detail::erase_only(from, address);
