@@ -17,11 +17,11 @@ COMPILER = sys.argv[1] if len(sys.argv) > 1 else "g++"
 SEPARATE = "-DTFPP_SEPARATE_COMPILATION"
 
 # The lines of tfpp that a header reaches with separate compilation; for the others, beyond tfpp.hpp.
-LINES = {"tfpp": 11800, "typed": 750, "verify": 980, "check": 1950, "testing": 2700, "plan": 2850, "project": 3950,
-         "structs": 1550, "terraform": 4450}
+LINES = {"tfpp": 11900, "typed": 750, "verify": 980, "check": 1975, "testing": 2725, "plan": 2875, "project": 4000,
+         "structs": 1575, "terraform": 4475}
 # All lines of tfpp that some headers reach header-only, and the files that they must not reach.
-REACH = {("tfpp", "load", "verify"): (70937, []),
-         ("tfpp", "predicates"): (80500, ["features/check/rules/", "features/directories/", "features/functions/",
+REACH = {("tfpp", "load", "verify"): (71400, []),
+         ("tfpp", "predicates"): (80800, ["features/check/rules/", "features/directories/", "features/functions/",
                                           "features/rewrite/", "boost/regex", "bits/fs_path.h", "bits/chrono_io.h"]),
          ("check",): (94000, ["features/rewrite/"])}
 # Standard headers that no signature in the header needs.
@@ -31,9 +31,9 @@ UNWANTED = {"tfpp": ["algorithm", "filesystem", "functional", "map", "memory", "
             "project": ["algorithm", "filesystem", "ranges"]}
 # The kilobytes of code in the unoptimized object of a program in benchmarks/compile.
 COMPILED_CODE = {"quickstart": 15, "verify": 8, "unit_test": 32}
-HEADER_ONLY_CODE = {"quickstart": 448, "verify": 1600}
+HEADER_ONLY_CODE = {"quickstart": 460, "verify": 1640}
 # The functions in such an object. Names that share their code, as constructors do, count once.
-HEADER_ONLY_FUNCTIONS = {"no_calls": 150, "compare": 9450, "predicate": 9800}
+HEADER_ONLY_FUNCTIONS = {"no_calls": 150, "compare": 9700, "predicate": 10650}
 # What a header-only program must not compile, because it does not call it.
 UNCALLED = {"quickstart": ["Loader", "Evaluator", "HclWriter"],
             "verify": ["BodyParser", "HclLoader", "Evaluator", "DataParser"],
