@@ -262,7 +262,7 @@ std::vector<Row> predicates() {
        {"passes", open, open, open, "passes", "fails", "passes", "cannot tell|passes", open}},
       {"the target of references",
        judging([](const Subject& in, const Kind& kind) {
-         return references(in, "output.o", kind.address);
+         return references(in, "output.*", kind.address);
        }),
        {"passes", open, open, open, "fails", open, "fails", "cannot tell|passes",
         "fails|cannot tell"}},

@@ -45,7 +45,8 @@ inline void read_value(const ValueReader& value) {
   print(value, value.kind(), value.try_as<Expr>().has_value(), value.try_as<Type>().has_value(),
         value.try_as<int>().has_value(), value.try_as<std::string>().has_value(), value.to_value());
   if (value.is_object()) print(value["a"]);
-  if (value.is_list()) print(value[0]);
+  if (value.is_list()) print(value.empty(), value.to_value().empty(), value[0]);
+  if (value.is_string()) print(value.empty());
 }
 
 inline void read_block(S& s, const BlockView& block) {

@@ -6,6 +6,7 @@
 #include <tfpp/load.hpp>
 #include <tfpp/rewrite.hpp>
 #include <tfpp/tfpp.hpp>
+#include <tfpp/variable_values.hpp>
 #include <tfpp/write_hcl.hpp>
 
 #include <boost/test/unit_test.hpp>
