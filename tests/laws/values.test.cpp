@@ -157,7 +157,8 @@ BOOST_AUTO_TEST_CASE(a_value_from_terraform_gives_them_too) {
     const JsonValue value(row.value);
     check_reader(value, row);
     // Its strings are no templates, so they need no escape.
-    expect("<<", row.text == "${HOME}" ? R"("${HOME}")" : row.json, [&] { return value; });
+    expect("<<", row.text == "${HOME}" ? R"("${HOME}")" : row.json,
+           [&] { return JsonValue(value); });
   }
 }
 

@@ -65,7 +65,7 @@ BOOST_AUTO_TEST_CASE(references_of_an_output_are_not_those_of_its_namesake_in_a_
       {{"main.tf", to_hcl(Document().add(Variable("t"), Output("id").value(1),
                                          Module("m").source("./m").set("t", 2)))},
        {"m/main.tf", to_hcl(Document().add(Variable("t"), Output("id").value(var("t"))))}});
-  const std::filesystem::path path(folder.path());
+  const std::filesystem::path& path = folder.path();
   BOOST_TEST(!references(path, "output.id", "var.t"));
   BOOST_TEST(references(path, "output.*", "var.t"));
 }
@@ -77,7 +77,7 @@ BOOST_AUTO_TEST_CASE(an_installed_module_adds_resources_but_no_calls_or_provider
        {".terraform/modules/modules.json",
         R"({"Modules":[{"Key":"far","Source":"git::https://example.com/far.git","Dir":".terraform/modules/far"}]})"},
        {".terraform/modules/far/main.tf", to_hcl(inner().add(Module("gone").source("./gone")))}});
-  const std::filesystem::path path(folder.path());
+  const std::filesystem::path& path = folder.path();
   BOOST_TEST(has_resource(path, "aws_key_pair"));
   BOOST_TEST(count_is(path, modules(), 1));
   BOOST_TEST(none(path, providers()));

@@ -53,8 +53,10 @@ BOOST_AUTO_TEST_CASE(a_condition_throws_after_any_number_of_negations) {
   BOOST_TEST(throws([&] { return !is_private(all[0]) ? 1 : 0; }));
   BOOST_TEST(throws([&]() -> bool { return !is_private(all[0]); }));
   BOOST_TEST(throws([&]() -> bool { return !!is_private(all[0]); }));
+  // NOLINTBEGIN(modernize-use-ranges): these algorithms negate the result in their own way.
   BOOST_TEST(throws([&] { return std::all_of(all.begin(), all.end(), is_private); }));
   BOOST_TEST(throws([&] { return std::none_of(all.begin(), all.end(), is_private); }));
+  // NOLINTEND(modernize-use-ranges)
   BOOST_TEST(throws([&]() -> bool { return !!is_public(all[0]); }));
   BOOST_TEST(throws([&]() -> bool { return !!variable; }));
   BOOST_TEST(throws([&] { return !!constant ? 1 : 0; }));

@@ -208,7 +208,8 @@ BOOST_AUTO_TEST_CASE(a_cycle_or_a_huge_value_cannot_tell) {
   for (int i = 1; i <= 300; ++i) {
     const std::string before = std::to_string(i - 1);
     chain += "a" + std::to_string(i) + " = local.a" + before + "\n";
-    chain += "b" + std::to_string(i) + " = merge(local.b" + before + ", local.b" + before + ")\n";
+    chain += "b" + std::to_string(i) + " = merge(local.b" + before;
+    chain += ", local.b" + before + ")\n";
   }
   BOOST_TEST(matches("local.a300", with("v", var("pw")), chain) == 'y');
   BOOST_TEST(matches("local.b40", with("v.k", 1), chain) != 'n');
